@@ -1,6 +1,7 @@
 /**
- * The library: files in, the results of `--format json` out. Every function is synchronous and reads nothing but its
- * arguments. Input that cannot be used gives `{ ok: false, problem }`. See docs/reference/library.md.
+ * The public library. Each function takes files and returns the result that `--format json` prints. Every function is
+ * synchronous and reads only its arguments. Unusable input gives `{ ok: false, problem }`. See
+ * docs/reference/library.md.
  */
 
 import { toEnd } from './base/steps';

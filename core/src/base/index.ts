@@ -1,6 +1,6 @@
 /**
- * What every other folder uses: parsers that keep positions, messages and their translations, units, findings and seeded
- * random numbers. It knows nothing of clusters, except the names of roles and versions.
+ * Exports the basics that all other folders use: parsers that keep positions, messages and their translations, units,
+ * findings and seeded random numbers. This folder has no model of a cluster, only the names of roles and versions.
  */
 
 export { cached, groupBy } from './collections/maps';

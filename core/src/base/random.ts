@@ -2,25 +2,25 @@ import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
 /** A stream of random numbers: the same seed and name give the same numbers on every machine. */
 export interface RandomStream {
-  /** A whole number in `[0, bound)`; `bound` from 1 to 2³¹. */
+  /** Returns an integer in `[0, bound)`. `bound` must be from 1 to 2³¹. */
   below(bound: number): number;
-  /** A number in `[0, 1)` with 32 random bits. */
+  /** Returns a number in `[0, 1)` with 32 random bits. */
   unit(): number;
 }
 
 const span = 0x100000000;
 
-/** The stream of one actor. Streams of different names do not disturb one another. */
+/** Returns the random stream of one named actor. Streams with different names are independent. */
 export function randomStream(seed: number, actor: string): RandomStream {
   const generator = xoroshiro128plus(mix(seed, actor));
-  // Multiply and shift: even to one part in 2³², and several times faster than rejection.
+  // Multiply-and-shift is uniform to one part in 2³², and several times faster than rejection sampling.
   return {
     below: (bound) => Math.floor(((generator.next() >>> 0) * bound) / span),
     unit: () => (generator.next() >>> 0) / span,
   };
 }
 
-/** FNV-1a over the name, started from the seed, so that neighbouring seeds part at once. */
+/** Hashes the name with FNV-1a, starting from the seed, so that adjacent seeds give unrelated streams. */
 function mix(seed: number, actor: string): number {
   let hash = (2166136261 ^ seed) | 0;
   for (let i = 0; i < actor.length; i++) hash = Math.imul(hash ^ actor.charCodeAt(i), 16777619);

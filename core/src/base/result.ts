@@ -5,7 +5,7 @@ export type Result<T> =
   | { readonly ok: true; readonly result: T }
   | { readonly ok: false; readonly problem: Message };
 
-/** Returns a result that has this message as its problem. */
+/** Returns a failed result with this message as its problem. */
 export function refused(template: Template, args?: Arguments): Result<never> {
   return { ok: false, problem: message(template, args) };
 }

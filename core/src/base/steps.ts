@@ -1,17 +1,17 @@
-/** Long work is a generator, so that a host can run it in slices and cancel it. */
+/** Represents long work as a generator, so that a host can run the work in slices and cancel it. */
 
-/** Work in steps of some milliseconds. A step that is a number tells the share that is done, from 0 to 1. */
+/** Work in steps of a few milliseconds. A yielded number is the fraction of the work that is done, from 0 to 1. */
 export type Steps<T> = Generator<unknown, T>;
 
-/** A step that has the answer without its extras, such as advice that is still to be tried. */
+/** A yielded early result that lacks the slow extras, such as advice that has not been tried yet. */
 export class Preview<T> {
   constructor(readonly result: T) {}
 }
 
-/** Told of the steps of a work whose result is a `T`. */
+/** A callback that receives the progress or the preview of each step. `T` is the type of the preview. */
 export type OnStep<T = unknown> = (share?: number, preview?: T) => void;
 
-/** Takes all steps at once. `onStep` is called after each, with the share that is done or a preview where it has one. */
+/** Runs all steps and returns the result. Calls `onStep` after each step, with its progress or its preview. */
 export function toEnd<T, Early = unknown>(steps: Generator<unknown, T>, onStep?: OnStep<Early>): T {
   for (;;) {
     const { done, value } = steps.next();
@@ -35,7 +35,7 @@ export function* mapProgress<From, To, T>(
   }
 }
 
-/** `map` where each item is long work. */
+/** Maps a list with a function that is long work. */
 export function* mapInSteps<Item, T>(items: readonly Item[], work: (item: Item) => Steps<T>): Steps<T[]> {
   const results: T[] = [];
   for (const item of items) results.push(yield* work(item));

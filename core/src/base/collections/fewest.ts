@@ -1,6 +1,6 @@
 /**
- * The smallest number from 0 to `most` that is enough, where more is never worse. The search starts at `guess`.
- * Undefined where even `most` is not enough.
+ * Returns the smallest count from 0 to `most` that is enough, or undefined if there is none. Every count above a
+ * sufficient count must be enough too. The search starts at `guess`.
  */
 export function fewest(
   isEnough: (count: number) => boolean,
@@ -13,7 +13,7 @@ export function fewest(
   return step.value;
 }
 
-/** The same where a try is long work. */
+/** Works like `fewest`, for an `isEnough` that is slow and therefore a generator. */
 export function* fewestInSteps(
   isEnough: (count: number) => Generator<unknown, boolean>,
   guess: number,

@@ -1,6 +1,6 @@
 /**
- * `items.map(make)`, for lists that the engines go over millions of times. Once V8 has compiled a call of `map`, that
- * returns another kind of array than before, and all code that reads the list is compiled again.
+ * Works like `items.map(make)`, for lists that the engines read millions of times. Once V8 has optimized a call of
+ * `map`, the call returns another internal kind of array, and V8 must recompile all code that reads the list.
  */
 export function mapped<Item, Value>(
   items: readonly Item[],

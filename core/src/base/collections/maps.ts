@@ -1,4 +1,4 @@
-/** The value at `key`. It is made and stored if there is none. */
+/** Returns the value at `key`. A missing value is computed with `make` and stored. */
 export function cached<Key, Value>(map: Map<Key, Value>, key: Key, make: (key: Key) => Value): Value {
   const known = map.get(key);
   if (known !== undefined) return known;
@@ -14,7 +14,7 @@ export function append<Key, Value>(map: Map<Key, Value[]>, key: Key, value: Valu
   else list.push(value);
 }
 
-/** `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by key like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,

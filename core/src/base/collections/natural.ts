@@ -1,10 +1,10 @@
-/** Names that are counted: `h1`, `h2`, … `h10`. */
+/** Sorts numbered names in natural order: `h1`, `h2`, … `h10`. */
 
-/** Names of one large cluster, which are sorted anew at every keystroke. */
+/** The size of the cache of sort keys. It holds the names of one large cluster, which are sorted at every keystroke. */
 const keysKept = 10_000;
 const keys = new Map<string, string>();
 
-/** A text that sorts as the name counts: `h2` before `h10`. */
+/** Returns a sort key with zero-padded numbers, so that `h2` sorts before `h10`. */
 function naturalKey(name: string): string {
   const before = keys.get(name);
   if (before !== undefined) return before;
@@ -14,7 +14,7 @@ function naturalKey(name: string): string {
   return key;
 }
 
-/** For a few names; many are sorted by `sortedNaturally`, which makes each key once. */
+/** Compares two names in natural order. For many names, use `sortedNaturally`, which computes each key once. */
 export function compareNatural(one: string, other: string): number {
   return compareTexts(naturalKey(one), naturalKey(other));
 }
@@ -30,7 +30,7 @@ function compareTexts(one: string, other: string): number {
   return one < other ? -1 : Number(one > other);
 }
 
-/** `pd-4` behind `pd-1` to `pd-3`. */
+/** Returns the next name of a series, such as `pd-4` after `pd-3`. Undefined if the last name ends in no number. */
 export function following(names: readonly string[]): string | undefined {
   let last = '';
   let lastKey = '';

@@ -1,6 +1,6 @@
-/** The word that was meant, for messages that ask "did you mean". */
+/** Finds similar words, for messages that ask "did you mean". */
 
-/** Letters inserted, left out, replaced or swapped with their neighbour, at least, to make `b` of `a`. */
+/** Returns the fewest insertions, deletions, replacements and swaps of adjacent letters that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);
@@ -19,7 +19,7 @@ export function editDistance(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** Candidates at most a third of their letters away from `word`, nearest first; case counts for nothing. */
+/** Returns the candidates that differ from `word` in at most a third of their letters, nearest first. Ignores case. */
 export function nearestWords(word: string, candidates: readonly string[]): string[] {
   const wanted = word.toLowerCase();
   return candidates

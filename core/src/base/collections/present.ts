@@ -1,4 +1,4 @@
-/** An object of the values that are there: absent keys stay absent. */
+/** Returns a copy of an object without the keys whose value is undefined. */
 export function present<T extends object>(values: { readonly [K in keyof T]: T[K] | undefined }): T {
   const kept: Partial<T> = {};
   for (const key in values) if (values[key] !== undefined) kept[key] = values[key];

@@ -8,8 +8,9 @@ export interface Groups<Item> {
 }
 
 /**
- * Groups a list by a key, in the list's order; an item without a key is left out. Most keystrokes change no key,
- * so the positions of each group are kept, and so is a group whose items stay. `keyOf` may depend on its item only.
+ * Returns a function that groups a list by a key, in the list's order. An item without a key is left out. Most
+ * keystrokes change no key, so the function caches the grouping and reuses each group whose items are unchanged.
+ * `keyOf` must depend only on its item.
  */
 export function rememberedGroups<Item extends object>(
   keyOf: (item: Item) => string | undefined,
@@ -35,9 +36,9 @@ export function rememberedGroups<Item extends object>(
 interface Grouping<Item> {
   readonly items: readonly Item[];
   readonly groups: readonly Group<Item>[];
-  /** Where the group of each key is in `groups`. */
+  /** The index in `groups` of each key's group. */
   readonly byKey: ReadonlyMap<string, number>;
-  /** Where each item is in `groups`. */
+  /** The position of each item in `groups`. Undefined for an item without a key. */
   readonly slots: readonly ({ readonly group: number; readonly index: number } | undefined)[];
 }
 

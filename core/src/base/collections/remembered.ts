@@ -1,4 +1,4 @@
-/** A lazy value: `make` runs at the first call only. */
+/** Returns a function that calls `make` once and then returns the cached value. */
 export function once<Value>(make: () => Value): () => Value {
   let made: { readonly value: Value } | undefined;
   return () => {
@@ -8,9 +8,9 @@ export function once<Value>(make: () => Value): () => Value {
 }
 
 /**
- * A pure function that remembers what it made of an object, for as long as the object lives. Nodes of text that did
- * not change, and what is made of them alone, outlive a keystroke: of a thousand instances one is looked at anew.
- * `given` is all else that the function goes by; what was made for another is forgotten.
+ * Memoizes a pure function of an object, for as long as the object lives. The nodes of unchanged text are reused
+ * after a keystroke, so only the edited instance is computed again. `given` must encode every other input of `make`.
+ * A different `given` replaces the cached value.
  */
 export function remembered<Key extends object, Value>(
   make: (key: Key, given: string) => Value,
@@ -52,8 +52,9 @@ export function rememberedPair<
 }
 
 /**
- * The same for what is made of a whole list, as long as it holds the same objects in the same order: comparing a
- * thousand of them costs nothing beside looking into each. Of one list all is kept that was made for what was `given`.
+ * Memoizes a function of a list, for as long as the list holds the same objects in the same order. Comparing the
+ * objects by identity is much faster than reading them. One value is cached for each `given`, which must encode every
+ * other input of `make`.
  */
 export function rememberedOver<Item extends object, Value>(
   make: (items: readonly Item[], given: string) => Value,
@@ -72,9 +73,9 @@ export function rememberedOver<Item extends object, Value>(
 }
 
 /**
- * The same for what is made of each item of a list that comes again and again, little changed: it is compared with the
- * one before, place by place. That is a tenth of looking each of them up. The very list of values of before comes
- * back where none has changed. `given` is all else that `make` goes by.
+ * Returns a memoized `map`, for a list that changes little between calls. Each item is compared with the previous
+ * list by index, which is ten times faster than a cache lookup. If no value has changed, the previous array of values
+ * is returned. `given` must identify every other input of `make`.
  */
 export function rememberedEach<Item extends object, Value>(): (
   items: readonly Item[],
@@ -87,14 +88,14 @@ export function rememberedEach<Item extends object, Value>(): (
     const before = ends.map((item) => known.get(item)).find((row) => row !== undefined);
     const isSame = before !== undefined && before.given === given;
     const values = isSame ? carriedOver(before, items, make) : items.map((item) => make(item));
-    // Whichever end is edited, the row is found by the other; nothing older is kept alive by a former end.
+    // The row is cached under the first and the last item, so it survives an edit of either. Old entries are freed.
     for (const item of before?.ends ?? []) known.delete(item);
     for (const item of ends) known.set(item, { items, given, values, ends });
     return values;
   };
 }
 
-/** A list, and what was made of its items. */
+/** A cached list with the value that was computed for each item. */
 interface Row<Item, Value> {
   readonly items: readonly Item[];
   readonly given: unknown;

@@ -1,4 +1,4 @@
-/** Returns how many items at the start of a sorted list are `isBefore`. It searches by halves. */
+/** Returns how many items at the start of a sorted list satisfy `isBefore`, by binary search. */
 export function countBefore<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {

@@ -1,2 +1,2 @@
-/** Share of the disks that is taken to be in use where nothing says it, with what is less and what is more. */
+/** The fraction of each disk that is assumed to be in use if no file states it, with a low and a high estimate. */
 export const assumedFill = { low: 0.4, mid: 0.6, high: 0.75 } as const;

@@ -1,6 +1,9 @@
-/** List prices of AWS in USD, each with its source, and the instances that suit TiDB. `docs/reference/design.md` credits the sources. */
+/**
+ * Lists the AWS instance types that suit TiDB, and AWS's list prices in USD. `docs/reference/design.md` credits the
+ * sources.
+ */
 
-/** Where a price was read, and when it held. */
+/** The source of a price, and the date on which the price was valid. */
 export interface PriceOrigin {
   readonly source: string;
   /** `YYYY-MM-DD`. */
@@ -20,7 +23,10 @@ export const awsOrigins = {
   traffic: { source: 'Netflix-Skunkworks/service-capacity-modeling', date: '2025-01-30' },
 } satisfies Record<string, PriceOrigin>;
 
-/** Intel only: the model counts cores, and knows no difference between processors. Local disks are those of Netflix's profiles. */
+/**
+ * Instance types with their hourly prices. All are Intel, because the model counts cores and does not distinguish
+ * processors. The sizes of the local disks are from Netflix's profiles.
+ */
 export const awsInstances = {
   'c6i.xlarge': { cores: 4, memoryGib: 8, localGib: 0, hourly: 0.17 },
   'c6i.2xlarge': { cores: 8, memoryGib: 16, localGib: 0, hourly: 0.34 },
@@ -38,8 +44,8 @@ export const awsInstances = {
 } as const;
 
 /**
- * Operations of 4 KiB a second of the local disks, from the same profiles. They give no bandwidth, so that of these small
- * writes stands for it: long writes are at least as fast.
+ * The 4 KiB operations per second of the local disks, from Netflix's profiles. The profiles state no bandwidth, so
+ * the bandwidth of these small writes is used as a lower bound.
  */
 export const localDisks = {
   'm6id.4xlarge': { reads: 268_332, writes: 134_168 },
@@ -47,11 +53,11 @@ export const localDisks = {
   'i4i.4xlarge': { reads: 400_000, writes: 220_000 },
 } as const;
 
-/** A month. IOPS and MiB/s are paid for above the free amounts. */
+/** The monthly prices of a gp3 volume. Only IOPS and MiB/s above the free amounts are charged. */
 export const gp3 = { perGib: 0.08, perIops: 0.005, freeIops: 3000, perMibps: 0.04, freeMibps: 125 } as const;
 
-/** A month in S3 Standard, for the first 50 TB. More costs a little less. */
+/** The monthly price of a GiB in S3 Standard, for the first 50 TB. Larger amounts cost a little less. */
 export const s3PerGib = 0.023;
 
-/** For a GiB between two zones or regions, sender and receiver together. */
+/** The price of sending a GiB between two zones or regions, for the sender and the receiver together. */
 export const awsTrafficPerGib = 0.02;

@@ -1,10 +1,13 @@
-/** Machines as the texts advise them, for what neither plan nor topology says. Bytes are decimal, as printed there. */
+/**
+ * Lists the hardware that TiDB's documentation recommends. It is the fallback if neither the plan nor the topology
+ * states the hardware. Sizes are decimal, as in the documentation.
+ */
 import { type Template, tr } from '../messages/message';
 
 /** The components that run the queries and hold the data. */
 export const databaseRoles = ['tidb', 'tikv', 'pd', 'tiflash'] as const;
 
-/** The components beside the database. It works without them. */
+/** The components that serve the database. The database also works without them. */
 export const companionRoles = ['tiproxy', 'ticdc', 'monitoring'] as const;
 
 export type CompanionRole = (typeof companionRoles)[number];
@@ -21,7 +24,7 @@ export function isCompanion(role: string): role is CompanionRole {
 export interface NodeShape {
   readonly cpuCores: number;
   readonly memoryBytes: number;
-  /** TiDB keeps no data; TiKV's disk is sized from the data. */
+  /** 0 for TiDB, which stores no data. TiKV's disk is sized from the amount of data. */
   readonly diskBytes: number;
 }
 
@@ -34,7 +37,7 @@ const companions: Readonly<Record<CompanionRole, NodeShape>> = {
   monitoring: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 500 * gb },
 };
 
-/** The worked example of TiDB's capacity-planning text; its range for TiFlash begins at 16 cores and 64 GB. */
+/** The hardware of the worked example in TiDB's capacity-planning text. For TiFlash, the low end of its range. */
 const textbook: Readonly<Record<SizedRole, NodeShape>> = {
   tidb: { cpuCores: 16, memoryBytes: 32 * gb, diskBytes: 0 },
   tikv: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1500 * gb },
@@ -52,7 +55,7 @@ const physical: Readonly<Record<SizedRole, NodeShape>> = {
   ...companions,
 };
 
-/** The same page, for development and tests. */
+/** The hardware for development and tests. Source: TiDB documentation, hardware-and-software-requirements (v8.5). */
 export const testShapes: Readonly<Record<SizedRole, Omit<NodeShape, 'diskBytes'>>> = {
   tidb: { cpuCores: 8, memoryBytes: 16 * gb },
   tikv: { cpuCores: 8, memoryBytes: 32 * gb },
@@ -60,11 +63,11 @@ export const testShapes: Readonly<Record<SizedRole, Omit<NodeShape, 'diskBytes'>
   tiflash: { cpuCores: 32, memoryBytes: 64 * gb },
   tiproxy: { cpuCores: 4, memoryBytes: 8 * gb },
   ticdc: { cpuCores: 8, memoryBytes: 16 * gb },
-  // The page has none. Source: book.tidb.io, hardware-selection.
+  // That page does not list monitoring. Source: book.tidb.io, hardware-selection.
   monitoring: { cpuCores: 2, memoryBytes: 4 * gb },
 };
 
-/** Bytes and operations a second. */
+/** The speed of a disk, in bytes per second and operations per second. */
 export interface DiskSpeed {
   readonly bandwidth: number;
   readonly iops: number;
@@ -73,13 +76,13 @@ export interface DiskSpeed {
 /** The 400 MiB/s that "Deploy TiDB on AWS EKS" advises for TiKV, about a SATA SSD, and the IOPS of a large gp3 volume. */
 export const ordinarySsd: DiskSpeed = { bandwidth: 400 * 1024 ** 2, iops: 16_000 };
 
-/** What a gp3 volume has without any surcharge. */
+/** The speed of a gp3 volume without extra charges. */
 export const slowestSsd: DiskSpeed = { bandwidth: 125 * 1024 ** 2, iops: 3000 };
 
-/** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
+/** The largest recommended size of a store. The documentation says 4 TB; a disk of 4 TiB is accepted too. */
 export const advisedStoreBytes = 4 * 1024 ** 4;
 
-/** The least disk for PD: what its data, the logs of its writes and its own logs may come to. */
+/** The smallest recommended disk for PD. It must hold PD's data, write-ahead log and log files. */
 export const advisedPdBytes = 20 * gb;
 
 export const advisedShapes = { textbook, physical } as const;

@@ -1,10 +1,10 @@
-/** What a Pod can request of a Kubernetes Node. */
+/** Estimates how much of a Kubernetes Node's CPU and memory a Pod can request. */
 
 import type { NodeShape } from './hardware';
 
 const gib = 1024 ** 3;
 
-/** Shares of the first so many GiB. Source: GKE documentation, "Plan node sizes". */
+/** The reserved fraction of each tier of memory. `upTo` is in GiB. Source: GKE documentation, "Plan node sizes". */
 const memoryTiers = [
   { upTo: 4, reserved: 0.25 },
   { upTo: 8, reserved: 0.2 },
@@ -13,12 +13,13 @@ const memoryTiers = [
   { upTo: Number.POSITIVE_INFINITY, reserved: 0.02 },
 ];
 
-/** Assumed for the eviction threshold and for DaemonSets, such as those of the network, the volumes and the logs. */
+/** The assumed reserve for the eviction threshold and for DaemonSets, such as network, volume and log agents. */
 const daemons = { cores: 0.4, gib: 1 };
 
 /**
- * The most that the only Pod of a Node may request, in round figures. The kubelet and the system keep the rest, and a Pod
- * that asks for it stays Pending. Source: Kubernetes documentation, "Reserve Compute Resources for System Daemons".
+ * Returns the most that the only Pod of a Node can request, rounded down. The kubelet and the system reserve the
+ * rest, and a Pod that requests more stays Pending. Source: Kubernetes documentation, "Reserve Compute Resources for
+ * System Daemons".
  */
 export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(node: Machine): Machine {
   const total = node.memoryBytes / gib;
@@ -26,12 +27,12 @@ export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(node: M
   memoryTiers.forEach(({ upTo, reserved }, at) => {
     memory -= reserved * Math.max(0, Math.min(total, upTo) - (memoryTiers[at - 1]?.upTo ?? 0));
   });
-  // GKE keeps 80 millicores of the first four cores, and 0.25 % of the others.
+  // GKE reserves 80 millicores of the first four cores, and 0.25 % of the others.
   const cores = node.cpuCores * 0.9975 - 0.07 - daemons.cores;
   return { ...node, cpuCores: roundedDown(cores), memoryBytes: roundedDown(memory) * gib };
 }
 
-/** To whole numbers, and small ones to quarters. */
+/** Rounds down to a whole number. An amount below 4 is rounded down to quarters, but to no less than 0.25. */
 function roundedDown(amount: number): number {
   return amount >= 4 ? Math.floor(amount) : Math.max(0.25, Math.floor(amount * 4) / 4);
 }

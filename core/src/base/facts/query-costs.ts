@@ -1,4 +1,4 @@
-/** What a query of an application costs, as a multiple of one of sysbench: the words of `workload.costPerQuery`. */
+/** Defines the values of `workload.costPerQuery`: the cost of an application's query relative to a sysbench query. */
 
 import type { Interval } from '../units/quantity';
 
@@ -9,8 +9,9 @@ export type CostPerQuery = (typeof costsPerQuery)[number];
 const range = (low: number, mid: number, high: number): Interval => ({ low, mid, high });
 
 /**
- * The bank of performance-tuning-practices in TiDB's documentation took 0.8 to 1.3 times sysbench's time on TiDB with prepared
- * statements that the driver keeps, and 2.5 to 3.3 times without. On TiKV it took no more than sysbench, but TPC-C takes 1.8 times as much.
+ * The CPU time of a query as a multiple of sysbench's. The banking application in performance-tuning-practices (TiDB
+ * documentation) took 0.8 to 1.3 times sysbench's time on TiDB if the driver cached prepared statements, and 2.5 to
+ * 3.3 times otherwise. On TiKV it took no more than sysbench, but TPC-C takes 1.8 times as much.
  */
 export const queryFactors: Readonly<Record<CostPerQuery | 'unknown', Record<'tidb' | 'tikv', Interval>>> = {
   simple: { tidb: range(1, 1, 1), tikv: range(1, 1, 1) },

@@ -1,4 +1,4 @@
-/** The components of a cluster, as the model tells them apart. */
+/** The kinds of component that a cluster can have. */
 export type Role =
   | 'pd'
   | 'tidb'
@@ -19,7 +19,7 @@ const names = new Map(
   ['PD', 'TiDB', 'TiKV', 'TiFlash', 'TiProxy', 'TiCDC'].map((name) => [name.toLowerCase(), name]),
 );
 
-/** As people write it: `TiKV`. Any other word stays as it is. */
+/** Returns the usual spelling of a role, such as `TiKV`. Any other word is returned unchanged. */
 export function roleName(role: string): string {
   return names.get(role) ?? role;
 }

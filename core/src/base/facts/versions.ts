@@ -1,20 +1,20 @@
-/** Versions of TiDB that the findings know of. */
+/** Lists the known releases of TiDB, and parses and compares versions. */
 
-/** The newest long-term-support release at the time of writing (2026-08-27); taken where no file says one. */
+/** The newest long-term-support release as of 2026-08-27. It is the default if no file states a version. */
 export const newestLts = 'v8.5.8';
 
-/** The newest patch of each long-term-support line at the same time, the newest line first. */
+/** The newest patch of each long-term-support line as of 2026-08-27, newest line first. */
 export const ltsReleases: readonly string[] = [newestLts, 'v8.1.2', 'v7.5.8', 'v7.1.6', 'v6.5.12', 'v6.1.7'];
 
 /** The first release whose settings are in the catalogue. */
 export const oldestKnown = 'v5.0.0';
 
-/** Says whether a version is a release from `oldestKnown` to `newestLts`. A tag such as `latest` is none. */
+/** Returns whether a version lies between `oldestKnown` and `newestLts`. False for a tag such as `latest`. */
 export function isKnownRelease(version: string): boolean {
   return parseVersion(version) !== undefined && atLeast(version, oldestKnown) && atLeast(newestLts, version);
 }
 
-/** The release whose parser takes SURVIVAL_PREFERENCES first (docs: releases/release-6.6.0). */
+/** The first release that accepts SURVIVAL_PREFERENCES. Source: TiDB documentation, releases/release-6.6.0. */
 export const survivalPreferencesSince = 'v6.6.0';
 
 export interface Version {
@@ -24,7 +24,7 @@ export interface Version {
   readonly preRelease: string;
 }
 
-/** Reads `v8.5.0`, `8.5.0`, `v9.0.0-beta.2`. Nothing for `latest`, `nightly` and other text. */
+/** Parses `v8.5.0`, `8.5.0` or `v9.0.0-beta.2`. Returns undefined for `latest`, `nightly` and other text. */
 export function parseVersion(text: string): Version | undefined {
   const found = /^v?(\d+)\.(\d+)(?:\.(\d+))?(?:-([0-9A-Za-z.-]+))?(?:\+.*)?$/.exec(text.trim());
   if (found === null) return undefined;
@@ -38,8 +38,8 @@ export function parseVersion(text: string): Version | undefined {
 }
 
 /**
- * Whether `version` is at least `wanted`, by the numbers alone: a pre-release counts as its release, since
- * what a release brings is in its pre-releases. `nightly`, `latest` and other text are newer than everything.
+ * Returns whether `version` is at least `wanted`. A pre-release counts as its release, because it already has that
+ * release's features. Returns true if either text is not a version, such as `nightly` or `latest`.
  */
 export function atLeast(version: string, wanted: string): boolean {
   const have = parseVersion(version);
@@ -51,8 +51,9 @@ export function atLeast(version: string, wanted: string): boolean {
 }
 
 /**
- * The release by which `version` has a change. `releases` are those that brought it, ascending: the last holds for all later versions,
- * one before it only for the later patches of its line.
+ * Returns the release that introduced a change into `version`, or undefined if `version` lacks the change. `releases`
+ * are in ascending order. The last applies to all later versions. The others are backports, which apply only to later
+ * patches of their own line.
  */
 export function broughtBy(version: string, releases: readonly string[]): string | undefined {
   return releases.findLast(
@@ -61,13 +62,13 @@ export function broughtBy(version: string, releases: readonly string[]): string 
   );
 }
 
-/** Whether two versions differ at most in their patch. */
+/** Returns whether two versions have the same major and minor number. */
 export function isSameLine(a: string, b: string): boolean {
   const [one, two] = [parseVersion(a), parseVersion(b)];
   return one?.major === two?.major && one?.minor === two?.minor;
 }
 
-/** The newest patch known of a version's long-term line; nothing where the line is none. */
+/** Returns the newest known patch of a version's line, or undefined if the line has no long-term support. */
 export function releaseOfLine(version: string): string | undefined {
   return ltsReleases.find((release) => isSameLine(release, version));
 }

@@ -4,12 +4,13 @@ import { absolute, sourceOf } from '../text/tree/place';
 import { asMap, mapAt, textAt } from '../text/tree/walk';
 import { fnv1a } from './fingerprint';
 
-/** The keys that tell a document or an item of a list from its neighbours. */
+/** The keys whose values identify a document or a list item among its siblings. */
 const namingKeys = ['kind', 'name', 'namespace', 'host', 'port', 'client_port', 'tcp_port', 'group_id', 'id'];
 
 /**
- * A hash of what a finding points at: the keys that lead there and the value, or the SQL statement up to there. It depends on the
- * file alone, so no change to a message or a model affects it. Baselines store it: do not change how it is made.
+ * Returns a hash of what a finding points at: the path of keys and the value, or the SQL statement up to the place.
+ * The hash depends only on the file, so no change to a message or a model affects it. Baselines store the hash, so do
+ * not change how it is computed.
  */
 export function anchorOf(place: Place, file: ParsedFile, isSql: boolean): string {
   const { from, to } = absolute(place);

@@ -1,4 +1,7 @@
-/** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
+/**
+ * Explains that a question has no answer because a file has a syntax error or is empty. That cause is reported first,
+ * because any missing content is only its consequence.
+ */
 
 import { type Message, message, tr } from '../messages/message';
 import { LineIndex } from '../text/tree/lines';
@@ -17,10 +20,10 @@ const messages = {
   empty: tr('{path} is empty. Write a topology into it. `regionwise new` can make one.'),
 };
 
-/** Slips of typing after which all of the text is still read. */
+/** The codes of typing mistakes that the parser corrects, so that the whole text is still read. */
 const respelled = ['yaml/tab', 'yaml/full-width'];
 
-/** The first error of syntax that keeps a part of these files from being read. Lines count from 1. */
+/** Returns the first syntax error that prevents a part of these files from being read. Lines count from 1. */
 export function firstSyntaxError(files: readonly ReadFile[]) {
   for (const { path, parsed } of files) {
     const error = parsed.problems
@@ -34,13 +37,13 @@ export function firstSyntaxError(files: readonly ReadFile[]) {
   return undefined;
 }
 
-/** That error as the reason of a refusal. */
+/** Returns a message about the first syntax error in these files, or undefined if there is none. */
 export function syntaxRefusal(files: readonly ReadFile[]): Message | undefined {
   const error = firstSyntaxError(files);
   return error && message(messages.syntax, error);
 }
 
-/** Names the first file that has nothing but comments and white space. */
+/** Returns a message that names the first file with only comments and white space, or undefined if there is none. */
 export function emptyRefusal(files: readonly ReadFile[]): Message | undefined {
   const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
   return empty && message(messages.empty, { path: empty.path });

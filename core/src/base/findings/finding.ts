@@ -2,13 +2,13 @@ import type { Message } from '../messages/message';
 import { type Arguments, message, type Template, tr } from '../messages/message';
 import type { Edit, Place } from '../text/tree/node';
 
-/** What each severity means is fixed: see `rules/rule.ts`. */
+/** The severity of a finding. `rules/rule.ts` defines what each value means. */
 export type Severity = 'error' | 'warning' | 'information' | 'hint';
 
 export interface Related {
   readonly at: Place;
   readonly message: Message;
-  /** The same finding holds here too, and `message` is what it says of this place. */
+  /** True if the same finding also applies at this place. `message` is then the finding's message for this place. */
   readonly isRepeat?: true;
 }
 
@@ -16,12 +16,12 @@ export type { Edit };
 
 export interface Fix {
   readonly title: Message;
-  /** Cannot change what the cluster does, or only in the way that the finding asks for: fix-all takes it. */
+  /** True if the fix changes the cluster's behaviour only as the finding asks, or not at all. Fix-all applies safe fixes. */
   readonly safe: boolean;
   readonly edits: readonly Edit[];
-  /** The edits are made when they are first read, so diagnostics do not carry them. Without any, it is not offered. */
+  /** True if `edits` is computed on first access, so diagnostics omit it. A fix without edits is not offered. */
   readonly isDeferred?: true;
-  /** Where an editor offers it besides the finding, also in another file. */
+  /** Further places at which an editor offers the fix. They may be in another file. */
   readonly alsoAt?: readonly Place[];
 }
 
@@ -29,24 +29,24 @@ export interface Finding {
   readonly code: string;
   readonly severity: Severity;
   readonly message: Message;
-  /** The smallest token that carries the fault. */
+  /** The smallest token that contains the fault. */
   readonly at: Place;
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
   /** Path of the value as TiDB Operator or the API server spells it. */
   readonly upstreamPath?: string;
-  /** The `perPlace` of its rule. */
+  /** The names of the message's arguments that may differ between repeats of the finding. Copied from the rule. */
   readonly perPlace?: readonly string[];
   readonly topic?: string;
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
 }
 
-/** The parts of a finding that most findings do without. `args` fill its template. */
+/** The optional parts of a finding. `args` fill its template. */
 export interface Details extends Partial<Pick<Finding, 'related' | 'fixes' | 'upstreamPath' | 'topic'>> {
   readonly args?: Arguments;
 }
 
-/** Returns a finding. Readers make theirs with it, while rules return violations. */
+/** Returns a finding. File readers use this function; rules return violations instead. */
 export function newFinding(
   code: string,
   severity: Severity,

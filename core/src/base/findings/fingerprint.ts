@@ -2,14 +2,18 @@ import { type Arguments, localized, type Message, render } from '../messages/mes
 import type { Finding } from './finding';
 
 /**
- * Tells a finding from the others of its code in its file: by what its message names, not by its line, its words
- * or its reader's language. The same fault twice has the same fingerprint. 16 hexadecimal digits.
+ * Returns 16 hexadecimal digits that identify a finding among the findings of the same code and file. The hash covers
+ * the message's arguments, but not the line, the wording or the language. Two occurrences of the same fault have the
+ * same fingerprint.
  */
 export function fingerprint({ message, upstreamPath = '' }: Finding): string {
   return fnv1a(`${upstreamPath}\n${named(message.args)}`);
 }
 
-/** Returns an argument that fingerprints leave out. It is for an estimate or a list of names, which may change while the finding stays the same. */
+/**
+ * Wraps an argument so that fingerprints ignore it. Use it for an estimate or a list of names, which may change while
+ * the finding stays the same.
+ */
 export function unhashed(argument: Message): Message {
   return localized((language) => render(argument, language));
 }
@@ -26,7 +30,7 @@ function named(args: Arguments): string {
     .join();
 }
 
-/** FNV-1a of 64 bits over UTF-16 code units, http://www.isthe.com/chongo/tech/comp/fnv/. */
+/** Returns the 64-bit FNV-1a hash of a text's UTF-16 code units. See http://www.isthe.com/chongo/tech/comp/fnv/. */
 export function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (let at = 0; at < text.length; at++) {

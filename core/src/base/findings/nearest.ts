@@ -1,13 +1,13 @@
-/** Names that a slip of the hand turns into one another. */
+/** Finds the name that a misspelt name was meant to be. */
 import { editDistance, nearestWords } from '../collections/nearest-words';
 
-/** Nobody misspells a name of hundreds of letters, and the distance takes the square of its length. */
+/** Longer names get no suggestion, because the edit distance takes quadratic time. */
 const lengthMax = 64;
 
-/** The candidate that `name` was most likely meant to be: equal but for case and dashes, or few letters away. */
+/** Returns the candidate most similar to `name`, ignoring case and `-` versus `_`. Undefined if none is close. */
 export function nearest(name: string, candidates: Iterable<string>): string | undefined {
   if (name.length > lengthMax) return undefined;
-  // Letters that one has more than the other are distance already: most candidates fall out here.
+  // The difference in length is a lower bound of the distance, and rules out most candidates.
   const byPlain = new Map<string, string>();
   for (const candidate of candidates) {
     const allowed = Math.floor(Math.max(name.length, candidate.length) / 3);
@@ -17,7 +17,7 @@ export function nearest(name: string, candidates: Iterable<string>): string | un
   return best === undefined ? undefined : byPlain.get(best);
 }
 
-/** Equal but for case and the kind of dash, or one letter away: nothing else can have been meant. */
+/** Returns whether two names differ by at most one edit, ignoring case and `-` versus `_`. */
 export function surely(name: string, candidate: string): boolean {
   if (Math.abs(name.length - candidate.length) > 1) return false;
   return editDistance(plain(name), plain(candidate)) <= 1;

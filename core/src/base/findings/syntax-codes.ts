@@ -1,4 +1,4 @@
-/** The codes that are reported about the text of a file. `yaml/too-large` has no page, because its message says all. */
+/** The codes of syntax findings. `yaml/too-large` has no page, because its message is explanation enough. */
 import { tr } from '../messages/message';
 import type { Described } from './described';
 

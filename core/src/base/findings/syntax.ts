@@ -6,22 +6,22 @@ import type { Finding, Fix, Severity } from './finding';
 import { newFinding } from './finding';
 
 /**
- * What is wrong with the text of a file, as findings in the order of the file's problems. `deployed`: a cluster is made
- * of it, and what could not be read of it was not checked.
+ * Returns a file's syntax problems as findings, in the same order. `deployed` is true if the file describes a
+ * cluster. An exceeded parser limit is then an error, because a part of the cluster was not checked.
  */
 export function syntaxFindings(file: ParsedFile, deployed = true): readonly Finding[] {
   const found = file.problems.map(syntaxFinding);
   return deployed ? found : found.map(asOfOthers);
 }
 
-/** The bytes were not in UTF-8, and read as what they look like: told where the first of them stands that shows it. */
+/** Returns the finding for a file that is not in UTF-8. It points at the first non-ASCII character. */
 export function encodingFinding({ path, text }: ParsedFile, encoding: string): Finding {
   const from = Math.max(0, text.search(/[^\0-\x7f]/));
   const at = { block: { path, text, start: 0 }, from, to: Math.min(text.length, from + 1) };
   return newFinding('yaml/binary', 'error', at, textMessages.otherEncoding, { args: { encoding } });
 }
 
-/** What lies beyond a limit of ours may be right, and in such a file nothing is passed for it. */
+/** Downgrades an exceeded parser limit to a warning. The file may be valid, and no verdict depends on it. */
 function asOfOthers(finding: Finding): Finding {
   const isLimit = finding.code === 'yaml/too-large' || finding.code === 'yaml/too-deep';
   return isLimit ? { ...finding, severity: 'warning' } : finding;
@@ -40,7 +40,7 @@ export function syntaxFinding(problem: SyntaxProblem): Finding {
   };
 }
 
-/** Errors are what the deployers refuse and what nobody checked; a template is fine once rendered. */
+/** Returns `error` for text that deployment tools reject or that was not checked. A template is valid once rendered. */
 function severityOf({ code }: SyntaxProblem): Severity {
   if (code === 'yaml/template') return 'information';
   return code === 'json/duplicate-key' ? 'warning' : 'error';
@@ -75,7 +75,7 @@ function templateOf(problem: SyntaxProblem): Template {
   }
 }
 
-/** The reader shows what cannot be seen by its number. */
+/** Returns whether the expected character is a space. The parser reports invisible characters by code point. */
 function isSpace({ args }: SyntaxProblem): boolean {
   return args.wanted === 'U+0020';
 }
@@ -85,7 +85,7 @@ function binaryTemplate(reason: string | number | undefined): Template {
   return reason === 'encoding' ? textMessages.encoding : textMessages.binaryFile;
 }
 
-/** The change that the reader made for itself, offered to the user. Safe where only one thing can be meant. */
+/** Returns the parser's own repair as a fix. The fix is safe if the text can have only one meaning. */
 function fixesOf(problem: SyntaxProblem): readonly Fix[] {
   const { repair } = problem;
   const title = repair === undefined ? undefined : fixTitle(problem);
@@ -94,7 +94,7 @@ function fixesOf(problem: SyntaxProblem): readonly Fix[] {
   return [{ title: message(title, problem.args), safe, edits: repair }];
 }
 
-/** Nothing but the comma or the quotes can be meant; a comment holds what somebody wrote down. */
+/** Returns whether a JSON repair is safe. Removing a comment is not, because that loses what the user wrote. */
 function isSafeJson(problem: SyntaxProblem): boolean {
   return (
     problem.code === 'json/syntax' &&

@@ -11,8 +11,8 @@ import { absolute, sourceOf } from '../text/tree/place';
 import type { Edit, Finding, Fix } from './finding';
 
 /**
- * Returns the finding with its secrets covered in its message, its related places and the titles of its fixes. Only the secrets at
- * its own places count: the password `tidb` must not blank that word in all other messages, which would give it away.
+ * Returns the finding with secrets masked in its message, its related places and the titles of its fixes. Only the
+ * secrets at the finding's own places are masked. Masking the password `tidb` in all other messages would reveal it.
  */
 export function withoutSecrets(finding: Finding, file: ParsedFile): Finding {
   const isBroken = file.problems.length > 0 && /^(?:yaml|json)\//.test(finding.code);
@@ -37,7 +37,7 @@ export function withoutSecrets(finding: Finding, file: ParsedFile): Finding {
   };
 }
 
-/** Returns whether the new text of these edits has a secret, because they move or copy one. `files` are by path. */
+/** Returns whether the new text of these edits contains a secret, such as a moved one. `files` is keyed by path. */
 export function writesSecret(edits: readonly Edit[], files: ReadonlyMap<string, ParsedFile>): boolean {
   const moved = edits.flatMap(({ at }) => {
     const file = files.get(at.block.path);
@@ -92,7 +92,7 @@ function covered({ template, args }: Message, secrets: readonly string[]): Messa
   return { template, args: Object.fromEntries(entries) };
 }
 
-/** Covers a secret where it is not part of a longer name, as the password `secret` is of `secret-access-key`. */
+/** Masks a secret unless it is short and part of a longer name, like the password `secret` in `secret-access-key`. */
 function coverIn(text: string, secret: string): string {
   const continuesName = (at: number) => /[\w.-]/.test(text[at] ?? '');
   return text.replaceAll(secret, (found, at: number) =>

@@ -1,11 +1,11 @@
-/** The translations of our English texts. CONTRIBUTING.md says how to add a language. */
+/** Holds the translations of the English texts. CONTRIBUTING.md explains how to add a language. */
 
 import chinese from '../../../locales/zh-cn.json';
 
 export type Language = 'en' | 'zh-cn';
 
 interface Catalogue {
-  /** The build makes this property lazy, so a catalogue costs nothing until it is used. Null is not translated yet. */
+  /** The translations by key; null if not translated yet. The build makes this property lazy, to save start-up time. */
   readonly messages: Readonly<Record<string, string | null>>;
 }
 
@@ -13,7 +13,7 @@ const catalogues: Readonly<Record<Exclude<Language, 'en'>, Catalogue>> = { 'zh-c
 
 export const languages = ['en', ...Object.keys(catalogues)] as readonly Language[];
 
-/** Returns the language of a tag or a locale, such as `zh-Hans` or `zh_CN.UTF-8`. English stands in for all others. */
+/** Returns the language of a tag or a locale, such as `zh-Hans` or `zh_CN.UTF-8`. Falls back to English. */
 export function languageOfTag(tag: string | undefined): Language {
   const primary = (name = '') => /^[a-z]*/.exec(name.toLowerCase())?.[0];
   return languages.find((language) => primary(language) === primary(tag)) ?? 'en';

@@ -1,6 +1,6 @@
 import { type Template, tr } from './message';
 
-/** What is said about `json/syntax`, by what is wrong. `{found}` is the text at the place. */
+/** The messages of `json/syntax`, by reason. `{found}` is the text at the error. */
 export const jsonMessages = {
   comment: tr('JSON has no comments: PD refuses the file. Remove it.'),
   'trailing-comma': tr('JSON allows no comma after the last item: remove it.'),
@@ -20,7 +20,7 @@ export const jsonMessages = {
 
 export type JsonReason = keyof typeof jsonMessages;
 
-/** Titles of the quick fixes, where there is one. */
+/** The titles of the quick fixes, for the reasons that have a fix. */
 export const jsonFixes: Readonly<Partial<Record<JsonReason, Template>>> = {
   comment: tr('Take the comment out'),
   'trailing-comma': tr('Take the comma out'),

@@ -1,4 +1,7 @@
-/** Texts for people. The code has them in English, and `core/locales` has their translations. */
+/**
+ * Defines translatable messages. The code has the English texts, and `core/locales` has the translations. A hole is a
+ * placeholder in a template, such as `{store}`.
+ */
 
 import { coverAddresses } from '../secrets/patterns/addresses';
 import { catalogueKey, type Language, translationOf } from './catalogues';
@@ -6,15 +9,15 @@ import { sanitizeLine } from './sanitize';
 
 export type { Language };
 
-/** A sentence with holes, such as `{store} has no label {level}`. `tr` makes one. */
+/** A sentence with holes, such as `{store} has no label {level}`. `tr` creates a template. */
 export interface Template {
   /** The English text. */
   readonly en: string;
-  /** Tells equal English texts apart that need different translations. */
+  /** Distinguishes equal English texts that need different translations. */
   readonly context?: string;
   /** Builds the text in another language, for a template that has no catalogue entry of its own. */
   readonly compose?: (language: Language) => string;
-  /** The same in a few words, where a headline must also fit a lens. It may leave holes out. */
+  /** A short form, for a headline that must also fit a lens. It may omit holes. */
   readonly short?: Template;
 }
 
@@ -24,7 +27,7 @@ const [holes, asTerm] = [/\{(\w+)(?::term)?\}/g, ':term}'];
 /** Chinese has spaces around a Latin word, and none around a translated one. */
 const spaceInChinese = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu;
 
-/** What becomes part of a template's own text. A template among them may have holes of its own. */
+/** The values that are inserted into a template's own text. A nested template may have holes of its own. */
 type Parts = Readonly<Record<string, string | number | Template>>;
 
 /**
@@ -35,7 +38,7 @@ export function tr(en: string, parts?: Parts): Template {
   return parts === undefined ? { en } : withParts({ en }, parts);
 }
 
-/** Does the same for an English text that has another translation elsewhere. `context` says what the text means here. */
+/** Works like `tr`, for an English text with several translations. `context` says what the text means here. */
 export function trAs(context: string, en: string, parts?: Parts): Template {
   return parts === undefined ? { en, context } : withParts({ en, context }, parts);
 }
@@ -60,7 +63,7 @@ export function verbatim(text: string): Template {
   return composed(() => text);
 }
 
-/** Returns the text of a template in a language, with its holes. English stands in for a missing translation. */
+/** Returns the text of a template in a language, with its holes unfilled. Falls back to English. */
 export function translate(template: Template, language: Language): string;
 export function translate(template: Template | undefined, language: Language): string | undefined;
 export function translate(template: Template | undefined, language: Language): string | undefined {
@@ -70,10 +73,10 @@ export function translate(template: Template | undefined, language: Language): s
   return translationOf(catalogueKey(template.en, template.context), language) ?? template.en;
 }
 
-/** What fills the holes; a message fills one in the reader's language (`{found}` is “a list”). */
+/** The values for a template's holes. A nested message is rendered in the reader's language. */
 export type Arguments = { readonly [hole: string]: string | number | Message };
 
-/** A sentence to be said later, in the reader's language. */
+/** A template with its arguments, to be rendered later in the reader's language. */
 export interface Message {
   readonly template: Template;
   readonly args: Arguments;
@@ -87,15 +90,16 @@ export function message(template: Template, args: Arguments = {}): Message {
 }
 
 /**
- * Fills the holes; an unknown hole stays as written, so that a slip is seen and not hidden. What comes from a user's
- * file stays text in the sentence: it ends no line and commands no terminal. The password of an address is covered.
+ * Returns the text of a message with its holes filled. A hole without an argument stays visible, so that the mistake
+ * is noticed. Arguments may come from a user's file, so line breaks and control characters in them are replaced, and
+ * passwords in addresses are masked.
  */
 export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
   const text = translate(template, language);
   const whole = text.replace(holes, (hole, name: string) => {
-    // The text of a list may have a user's name such as `{constructor}`.
+    // The text of a list may contain a name from the user, such as `{constructor}`.
     const value = Object.hasOwn(args, name) ? args[name] : undefined;
     if (value === undefined) return hole;
     const filling = typeof value === 'number' ? String(value) : render(value, language);
@@ -111,19 +115,19 @@ const terms = new Map(
   ]),
 );
 
-/** Translates the usual levels in a text such as `zone z3`. A label's key, as in `zone=z3`, and a name such as `zone-a` stay. */
+/** Translates the usual level names in a text such as `zone z3`. Keys (`zone=z3`) and names (`zone-a`) are unchanged. */
 export function withTerms(text: string, language: Language): string {
   return text.replace(/[\w./=-]+/g, (word) => translate(terms.get(word), language) ?? word);
 }
 
-/** Fills a template in a language that is chosen already. */
+/** A function that fills a template in a fixed language. */
 export type Format = (template: Template, args?: Arguments) => string;
 
 export function formatIn(language: Language): Format {
   return (template, args = {}) => render({ template, args }, language);
 }
 
-/** Returns a message whose text is built each time that it is rendered, and not before. */
+/** Returns a message whose text is built lazily, each time that it is rendered. */
 export function localized(compose: (language: Language) => string): Message {
   return message({
     get en() {
@@ -133,13 +137,13 @@ export function localized(compose: (language: Language) => string): Message {
   });
 }
 
-/** Returns the first of each group of wordings that read the same. */
+/** Returns the wordings without duplicates, compared by their English text. */
 export function withoutRepeats(wordings: readonly Wording[]): Wording[] {
   const seen = new Set<string>();
   return wordings.filter((wording) => seen.size < seen.add(render(wording, 'en')).size);
 }
 
-/** Returns a template with its arguments filled in, for a place that takes no message. */
+/** Returns a template with its arguments filled in, for code that takes a template and not a message. */
 export function filled(template: Template, args: Arguments): Template {
   return composed((language) => render({ template, args }, language));
 }

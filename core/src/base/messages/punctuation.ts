@@ -1,4 +1,4 @@
-/** The signs between texts that are put together from parts. Each comes with the spaces that its language has around it. */
+/** Joins texts with the punctuation and spacing of each language. */
 
 import { cached } from '../collections/maps';
 import {
@@ -32,7 +32,7 @@ type Punctuation = Readonly<Record<keyof typeof signs, string>> & {
 
 const known = new Map<Language, Punctuation>();
 
-/** Returns the signs of a language. */
+/** Returns the punctuation marks of a language. */
 export function punctuation(language: Language): Punctuation {
   return cached(known, language, () => ({
     colon: translate(signs.colon, language),
@@ -55,7 +55,7 @@ export function joinList(items: readonly string[], language: Language, word: 'an
   return `${some}${space(some.at(-1))}${conjunction}${space(last[0])}${last}`;
 }
 
-/** Does the same as a message. */
+/** Returns a message that lists the items like `joinList`. */
 export function listOf(items: readonly Wording[], word: 'and' | 'or' = 'and'): Message {
   return localized((language) =>
     joinList(
@@ -66,7 +66,7 @@ export function listOf(items: readonly Wording[], word: 'and' | 'or' = 'and'): M
   );
 }
 
-/** Returns the parts with a sign between them. Empty parts are left out. */
+/** Returns a message that joins the parts with a punctuation mark. Empty parts are left out. */
 export function joined(parts: readonly Wording[], sign: keyof typeof signs): Message {
   return localized((language) =>
     parts
@@ -81,7 +81,7 @@ export function paragraph(sentences: readonly Wording[]): Message {
   return joined(sentences, 'sentence');
 }
 
-/** Returns a template that lists words which are the same in every language, with commas only. */
+/** Returns a template that joins untranslated words with commas, without "and". */
 export function commaList(words: readonly unknown[]): Template {
   return composed((language) => words.join(punctuation(language).comma));
 }

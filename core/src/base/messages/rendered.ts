@@ -1,11 +1,11 @@
-/** Lets an answer be built without a language, and be put into one at its end. */
+/** Lets a result be built with untranslated messages, and translates them all in one final step. */
 
 import { type Language, type Message, render, type Wording } from './message';
 
 /** Marks a string of a result that is in the reader's language. Any string is assignable to it. */
 export type Words = string & { readonly inReadersLanguage?: true };
 
-/** A result before it is put into a language: each of its `Words` may still be a message. */
+/** A result before translation: each field of the type `Words` may still be a message. */
 export type Unrendered<T> = T extends string
   ? 'inReadersLanguage' extends keyof T
     ? Wording
@@ -37,7 +37,7 @@ function renderAll(value: unknown, language: Language): unknown {
   return copy;
 }
 
-/** A store may have a label named `template`, but its value is a string. */
+/** Returns whether a value is a message. A store may have a label named `template`, but a label's value is a string. */
 function isMessage(value: object): value is Message {
   return 'template' in value && typeof value.template === 'object';
 }

@@ -1,34 +1,31 @@
-/** What a text may hold and a reader cannot see, while it changes what he sees. Tabs and line ends stay. */
+/** Matches invisible characters that can change how a text is displayed. Tabs and line feeds are allowed. */
 const hidden = new RegExp(
   `[${[
-    // Control characters: they colour, erase and rename what they are printed to.
+    // Control characters, which can colour, erase or retitle a terminal.
     '\\u0000-\\u0008\\u000b-\\u001f\\u007f-\\u009f',
-    // Marks of direction: behind them text stands in another order.
+    // Bidirectional marks, which reorder the text after them.
     '\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069',
-    // Line ends that only some programs know.
+    // Line separators that only some programs recognize.
     '\\u2028\\u2029',
-    // Without a shape: two names look the same, or text is carried along unseen. The joiners, which emoji and some
-    // scripts are written with, stay.
+    // Zero-width characters, which can make two names look equal or hide text. The joiners are allowed, because emoji
+    // and some scripts need them.
     '\\u00ad\\u115f\\u1160\\u180e\\u200b\\u2060-\\u2065\\u206a-\\u206f\\u3164\\ufeff\\uffa0\\ufff9-\\ufffb',
     '\\u{e0000}-\\u{e007f}',
   ].join('')}]`,
   'gu',
 );
 
-/**
- * Makes a text fit to be looked at, whoever wrote it: what is hidden in it becomes U+FFFD, one for each UTF-16 unit, so
- * that columns stay.
- */
+/** Makes untrusted text safe to display. Each UTF-16 unit of a hidden character becomes U+FFFD, so columns do not shift. */
 export function sanitize(text: string): string {
   return text.replace(hidden, ({ length }) => '\ufffd'.repeat(length));
 }
 
-/** The same for a text that must stay on one line. */
+/** Works like `sanitize`, and also replaces line breaks with a space. */
 export function sanitizeLine(text: string): string {
   return sanitize(text.replace(/[\r\n]+/g, ' '));
 }
 
-/** What is hidden in the strings of a JSON text, written as numbers: programs read the same, people see it. */
+/** Replaces the hidden characters in a JSON text with `\uXXXX` escapes. The JSON's value is unchanged. */
 export function spellOut(json: string): string {
   const number = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return json.replace(hidden, (found) => found.split('').map(number).join(''));

@@ -1,6 +1,6 @@
 import { type Template, tr } from './message';
 
-/** What is said about `yaml/syntax`, by what is wrong. `{found}` is the text at the place. */
+/** The messages of `yaml/syntax`, by reason. `{found}` is the text at the error. */
 export const syntaxMessages = {
   'unclosed-quote': tr('This quote is never closed.'),
   'unclosed-bracket': tr('This bracket is never closed.'),
@@ -31,7 +31,7 @@ export const syntaxMessages = {
 
 export type SyntaxReason = keyof typeof syntaxMessages;
 
-/** What is said about the other faults of a text, by code (and reason). */
+/** The messages of the other syntax codes. */
 export const textMessages = {
   duplicateKey: tr('The key `{key}` occurs twice in this mapping; the deployers refuse that.'),
   jsonDuplicateKey: tr('The key `{key}` occurs twice in this object; PD silently uses the last value.'),
@@ -68,7 +68,7 @@ export const syntaxFixes = {
   spaces: tr('Indent with spaces'),
 };
 
-/** Titles of the quick fixes of `yaml/syntax`, where there is one. */
+/** The titles of the quick fixes of `yaml/syntax`, for the reasons that have a fix. */
 export const yamlFixes: Readonly<Partial<Record<SyntaxReason, Template>>> = {
   'unclosed-quote': tr('Close it at the end of the line'),
   'unclosed-bracket': tr('Close it at the end of the line'),

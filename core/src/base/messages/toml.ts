@@ -1,6 +1,6 @@
 import { tr } from './message';
 
-/** What is wrong with a line of TOML, as half a sentence. */
+/** A phrase for each kind of TOML error, to be inserted into a sentence. */
 export const tomlFaults = {
   'open-string': tr('a text without its closing quote'),
   'open-table-name': tr('a table name without its ]'),

@@ -1,4 +1,4 @@
-/** The secrets of a whole file, for whatever prints its lines. */
+/** Finds and masks the secrets of a whole file, for code that prints the file's lines. */
 
 import { remembered } from '../collections/remembered';
 import { parseFile } from '../text/parse';
@@ -24,7 +24,7 @@ export function coveredText(path: string, text: string): string {
   return replaced(text, spans, cover);
 }
 
-/** YAML takes the start of `!a b` for a tag and the end of `a #b` for a comment, but the user may have meant one password. */
+/** Returns a wider span if a password looks like a YAML tag (`!a b`) or seems to end in a comment (`a #b`). */
 function misread({ scalar, pair }: Secret, text: string): Span[] {
   if (scalar.style !== 'plain' || pair?.value !== scalar) return [];
   const { from, to } = absolute(scalar);

@@ -11,20 +11,20 @@ import { secretsInComments, secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
 import { cover, joined, replaced, type Span } from './patterns/span';
 
-/** A scalar that is a secret, or has some in it. */
+/** A scalar that is a secret or contains secrets. */
 export interface Secret {
   readonly scalar: ScalarNode;
-  /** In the decoded text of the scalar. */
+  /** The ranges of the secrets in the decoded text of the scalar. */
   readonly spans: readonly Span[];
   /** The keys that lead to the scalar. An item of a list is called by its `name`, or else by its index. */
   readonly path: readonly string[];
-  /** The innermost pair that holds it. */
+  /** The innermost pair that contains the scalar. */
   readonly pair?: Pair;
 }
 
 const none: readonly never[] = [];
 
-/** Returns the secrets in a node and behind its aliases. `name` is the key that the node is the value of. */
+/** Returns the secrets in a node, following aliases. `name` is the key whose value the node is. */
 export function secretsIn(node: YamlNode | undefined, name = ''): readonly Secret[] {
   const found = resolve(node);
   switch (found?.kind) {
@@ -49,7 +49,7 @@ export function coveredValue(key: string, value: string): string {
   return replaced(value, secretsInValue(value, key), cover);
 }
 
-/** Returns the secrets in the text of one value: all of it under a secret name, and otherwise those that are written in it. */
+/** Returns the secrets in one value: the whole value if `name` is a secret name, otherwise any embedded secrets. */
 function secretsInValue(text: string, name = ''): readonly Span[] {
   if (isSecretName(name)) return isPublicValue(text) ? none : [whole(text)];
   // Most values are one plain word.
@@ -72,9 +72,9 @@ function inScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[]
   return spans.length === 0 ? none : [{ scalar, spans, path: [] }];
 }
 
-/** The nodes of unchanged text outlive a keystroke, so lists and long maps remember their secrets. */
+/** Returns the secrets in a list. Lists and long maps are memoized, because unchanged nodes survive a keystroke. */
 const inSequence = remembered(({ items }: SequenceNode, name: string): readonly Secret[] => {
-  // Beside a user, `-p` is the password.
+  // `-p` means a password only if the list also has a user flag or a MySQL command.
   const isLogin = once(() =>
     items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text)),
   );
@@ -109,7 +109,7 @@ function inArgument(scalar: ScalarNode, before: string, isLogin: boolean, name: 
     : secretsIn(scalar, name);
 }
 
-/** A map with fewer characters is read again in less time than it takes to remember it. */
+/** The length in characters from which a map's secrets are cached. Scanning a shorter map is faster than caching it. */
 const longMapLength = 500;
 
 const inLongMap = remembered(inMap);
@@ -119,7 +119,7 @@ function inMap(map: MapNode, name: string): readonly Secret[] {
   let isBehindSecret = isSecretName(name);
   for (const pair of map.pairs) {
     const { key, value } = pair;
-    // Without quotes, `password: {word}` and `{ password: a,b }` make a key of the secret or of its end.
+    // Without quotes, `password: {word}` and `{ password: a,b }` parse the secret, or its end, as a key.
     const isStray: boolean = map.flow && value === undefined && isBehindSecret && pair.to === key.to;
     const own = isMerge(pair) ? name : nameOf(pair, map, name);
     const inKey = inScalar(key, isStray ? [whole(key.text)] : secretsInValue(key.text));
@@ -133,16 +133,16 @@ function inMap(map: MapNode, name: string): readonly Secret[] {
   return found.length === 0 ? none : found;
 }
 
-/** Returns the name by which the value of a pair is judged. `outer` is the name of its map. */
+/** Returns the name that decides whether a pair's value is a secret. `outer` is the name of the map. */
 function nameOf({ key: { text } }: Pair, map: MapNode, outer: string): string {
-  // A variable of the environment, or a header, is a `name` with a `value`.
+  // An environment variable or a header is a map with a `name` and a `value`.
   if (text === 'value') return textAt(map, 'name') ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
-  // Other secret names, such as `secret` and `authorization`, are also those of maps with ordinary settings.
+  // Maps with other secret names, such as `secret` and `authorization`, may also hold ordinary settings.
   return /(?:passwords|credentials)$/i.test(outer) && !describesSecret(text) ? 'password' : text;
 }
 
-/** Returns the secrets of a text that may be TOML, JSON or YAML. Unless it parses without a fault, the `guessed` ones count too. */
+/** Returns the secrets of a text that may be TOML, JSON or YAML. If the text does not parse, `guessed` is included. */
 function inDocument(text: string, guessed: readonly Span[]): readonly Span[] {
   const toml = /^\s*[\w."'-]+ *=/m.test(text) ? parseTomlText(text) : undefined;
   const isToml = toml?.problems.length === 0;
@@ -152,12 +152,12 @@ function inDocument(text: string, guessed: readonly Span[]): readonly Span[] {
   const roots = isYaml ? trees : toml === undefined ? [] : [toml.root];
   const parsed = roots.flatMap((root) => secretsIn(root)).flatMap((secret) => spansAsWritten(secret, isToml));
   if (!isToml && !isYaml) return joined([...guessed, ...parsed.map((span) => ({ ...span, isExact: false }))]);
-  // No value of a variable changes what a comment means.
+  // These spans are exact, because a variable in a comment cannot change the meaning of the text.
   const comments = secretsInComments(text).map((span) => ({ ...span, path: ['comment'], isExact: true }));
   return joined([...parsed, ...comments]);
 }
 
-/** Returns where the secrets of a scalar stand in the text that it was parsed from. Quotes around a whole secret are left out. */
+/** Returns the spans of a scalar's secrets in the source text. Quotes around a whole secret are excluded. */
 export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false): Span[] {
   const source = sourceOf(scalar);
   const { from, to } = absolute(scalar);
@@ -166,7 +166,7 @@ export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false):
     ? (/^("""|''')[\s\S]*\1$|^(["'])[\s\S]*\2$/.exec(source)?.slice(1).join('') ?? '')
     : '';
   const isEscaped = quotes === '"';
-  // Elsewhere, some values of a variable would end the scalar.
+  // In the other styles, some values of a substituted variable would end the scalar early.
   const takesVariable = isEscaped || (isToml && isQuoted);
   const header = scalar.style === 'literal' || scalar.style === 'folded' ? source.indexOf('\n') + 1 : 0;
   const all = { from: from + quotes.length + header, to: to - quotes.length };

@@ -17,12 +17,11 @@ interface FileInBlocks extends ParsedFile {
 }
 
 /**
- * Parses a file: JSON by its name, SQL not at all, YAML otherwise. Whatever the text is, this answers and never throws: what could be read stands in
- * `documents`, what could not in `problems`.
+ * Parses a file and never throws. The name decides the format: JSON, SQL (not parsed) or otherwise YAML. `documents`
+ * has what could be read, and `problems` has the errors.
  *
- * `previous`, where given, is the last result for the same file. Blocks whose text did not change are taken
- * over with their nodes, so that what was made from those can be kept too. They then stand where they are in
- * the new text: the places of `previous` are no longer those of its own text.
+ * `previous` is the last result for the same file. Unchanged blocks are reused with their nodes, so that caches keyed
+ * by those nodes stay valid. The reused blocks are moved, so the places in `previous` no longer match its text.
  */
 export function parseFile(path: string, text: string, previous?: ParsedFile): ParsedFile {
   const whole: Block = { path, text, start: 0 };
@@ -34,7 +33,7 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
     const { problems, ...read } = parseJson({ ...whole, text: unfenced.text });
     return { ...read, text, problems: [...unfenced.problems, ...problems] };
   }
-  // An old Mac's line ends mean the same; the length, and so every position, stays.
+  // A lone `\r` (classic Mac OS) ends a line too. The replacement has the same length, so positions do not shift.
   const lines = text.includes('\r') ? unfenced.text.replace(/\r(?!\n)/g, '\n') : unfenced.text;
   const mended = text.length <= limits.mendedFileLength;
   const isSame = isInBlocks(previous) && previous.path === path && previous.mended === mended;
@@ -68,7 +67,7 @@ function isInBlocks(file: ParsedFile | undefined): file is FileInBlocks {
   return file !== undefined && 'blocks' in file;
 }
 
-/** Comments above the first section and around documents are in no block, and yet the file is refused for what they hold. */
+/** Returns the forbidden characters outside all blocks, such as in leading comments. They make the file invalid too. */
 function betweenBlocks(whole: Block, blocks: readonly ReadBlock[]): readonly SyntaxProblem[] {
   const problems: SyntaxProblem[] = [];
   let behind = 0;
@@ -80,7 +79,7 @@ function betweenBlocks(whole: Block, blocks: readonly ReadBlock[]): readonly Syn
   return problems;
 }
 
-/** By place, and not without end; the template problems of all blocks become one, at the first. */
+/** Sorts problems by position and limits their number. All template problems are merged into the first. */
 function inOrder(problems: readonly SyntaxProblem[]): readonly SyntaxProblem[] {
   const sorted = problems.toSorted((a, b) => absolute(a.at).from - absolute(b.at).from);
   const templates = sorted.filter(({ code }) => code === 'yaml/template');
@@ -92,7 +91,7 @@ function inOrder(problems: readonly SyntaxProblem[]): readonly SyntaxProblem[] {
   return others.toSpliced(at < 0 ? others.length : at, 0, { ...first, args: { ...first.args, count } });
 }
 
-/** Why a text is not read at all. */
+/** Returns the problem that prevents a text from being parsed at all: it is too large or binary. */
 function refusal(block: Block): SyntaxProblem | undefined {
   const { text } = block;
   if (text.length > limits.fileLength) {

@@ -1,7 +1,6 @@
 /**
- * Sizes as other programs read them, in bytes: each has a parser of its own, since the same text is another
- * size to each of them (`16G` is GiB to systemd, GB to Kubernetes; `GB` is GiB to TiKV). Ours is
- * `parse-quantity.ts`.
+ * Parses sizes as other programs do, into bytes. Each program needs its own parser: `16G` is GiB to systemd and GB to
+ * Kubernetes, and `GB` is GiB to TiKV. `parse-quantity.ts` parses the sizes in our own files.
  */
 import { scaleExactly } from './exact';
 
@@ -11,7 +10,7 @@ function power(base: bigint, letter: string | undefined): bigint {
   return base ** (steps[(letter ?? '').toLowerCase()] ?? 0n);
 }
 
-/** TiKV's, PD's and TiFlash's sizes: `GB` and `GiB` are both 2^30 there. Nothing when they refuse it. */
+/** Parses a size of TiKV, PD or TiFlash, for which `GB` and `GiB` are both 2^30. Returns undefined if it is invalid. */
 export function parseReadableSize(text: string): number | undefined {
   const found = /^\s*((?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[-+]?[0-9]+)?)\s*(?:([KMGTPE])(?:i?B)?|B)?\s*$/i.exec(
     text,
@@ -22,8 +21,8 @@ export function parseReadableSize(text: string): number | undefined {
 }
 
 /**
- * systemd's sizes (`MemoryLimit=`): `K`, `M`, `G`, `T` are powers of 1024, in capitals and with nothing behind them: systemd
- * refuses `16g` and `16GB`. A share (`50%`) and `infinity` are no size. Source: systemd, parse-util.c, parse_size.
+ * Parses a size of systemd (`MemoryLimit=`). `K`, `M`, `G` and `T` are powers of 1024. Returns undefined for `16g`
+ * and `16GB`, which systemd rejects, and for `50%` and `infinity`. Source: systemd, parse-util.c, parse_size.
  */
 export function parseSystemdSize(text: string): number | undefined {
   const found = /^\s*([0-9]+(?:\.[0-9]+)?)\s*(?:([KMGTPE])|B)?\s*$/.exec(text);
@@ -32,7 +31,7 @@ export function parseSystemdSize(text: string): number | undefined {
     : Math.round(scaleExactly(found[1], power(1024n, found[2]), 1n));
 }
 
-/** systemd's `CPUQuota=` in cores: 200% is the time of two. */
+/** Parses systemd's `CPUQuota=` into cores: 200% is two cores. */
 export function parseCpuQuota(text: string): number | undefined {
   const found = /^\s*([0-9]+(?:\.[0-9]+)?)\s*%\s*$/.exec(text);
   return found?.[1] === undefined ? undefined : scaleExactly(found[1], 1n, 100n);
@@ -40,7 +39,7 @@ export function parseCpuQuota(text: string): number | undefined {
 
 const fractions: Readonly<Record<string, bigint>> = { n: 1_000_000_000n, u: 1_000_000n, m: 1_000n };
 
-/** A Kubernetes quantity as a plain number: `500Gi`, `1T`, `250m`, `1e9`. Nothing when it is none. */
+/** Parses a Kubernetes quantity such as `500Gi`, `1T`, `250m` or `1e9`. Returns undefined if it is invalid. */
 export function parseKubernetesQuantity(text: string): number | undefined {
   const found = /^([+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+))(?:([KMGTPE]i)|([numkMGTPE])|[eE]([+-]?[0-9]+))?$/.exec(
     text.trim(),

@@ -1,4 +1,4 @@
-/** What a quantity measures: the powers of bytes, seconds, cores and US dollars in it. */
+/** The dimension of a quantity, as the powers of bytes, seconds, cores and US dollars. */
 export interface Exponents {
   readonly bytes: number;
   readonly seconds: number;
@@ -16,7 +16,7 @@ export function sameExponents(a: Exponents, b: Exponents): boolean {
   return a.bytes === b.bytes && a.seconds === b.seconds && a.cores === b.cores && a.usd === b.usd;
 }
 
-/** The exponents of `a × b^sign`. */
+/** Returns the exponents of `a × b^sign`. */
 export function combine(a: Exponents, b: Exponents, sign: 1 | -1): Exponents {
   return {
     bytes: a.bytes + sign * b.bytes,
@@ -26,9 +26,9 @@ export function combine(a: Exponents, b: Exponents, sign: 1 | -1): Exponents {
   };
 }
 
-/** The exponents of `a ^ by`. */
+/** Returns the exponents of `a ^ by`. */
 export function raise(a: Exponents, by: number): Exponents {
-  // Adding zero keeps a negative zero out of results.
+  // Adding zero turns -0 into 0.
   return {
     bytes: a.bytes * by + 0,
     seconds: a.seconds * by + 0,
@@ -40,18 +40,18 @@ export function raise(a: Exponents, by: number): Exponents {
 /** One kind of quantity that a plan can hold. */
 export interface Dimension {
   readonly exponents: Exponents;
-  /** The unit that values of this dimension are kept in. */
+  /** The unit in which values of this dimension are stored. */
   readonly canonical: string;
-  /** Whether a plain number is such a quantity; elsewhere only 0 needs no unit. */
+  /** True if a number without a unit is valid. Otherwise only 0 may omit the unit. */
   readonly plain: boolean;
-  /** Whether its number may end in one of the `multipliers`: `40k`. */
+  /** True if the number may end in one of the `multipliers`, as in `40k`. */
   readonly isCounted?: boolean;
-  /** The usual spellings, for completion and for the nearest right word. */
+  /** The usual units, for completion and for suggestions. */
   readonly units: readonly string[];
   readonly example: string;
 }
 
-/** As people shorten large counts. A small `m` is left out: it is a minute, and a thousandth in Kubernetes. */
+/** The suffixes that abbreviate large counts. `m` is excluded: it means a minute here, and a thousandth in Kubernetes. */
 export const multipliers: Readonly<Record<string, bigint>> = {
   k: 1000n,
   K: 1000n,
@@ -64,8 +64,8 @@ export const multipliers: Readonly<Record<string, bigint>> = {
 const sizes = ['GB', 'TB', 'MB', 'PB', 'kB', 'B', 'GiB', 'TiB', 'MiB', 'PiB', 'KiB'] as const;
 
 /**
- * A share and a count are both plain numbers, a growth and a frequency both something a year: they are kept
- * apart since what is sensible for the one is nonsense for the other.
+ * The kinds of quantity. Some have equal exponents, such as a share and a count, or a growth and a frequency. They
+ * are separate because their sensible values differ.
  */
 export const dimensions = {
   bytes: {

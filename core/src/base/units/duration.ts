@@ -1,7 +1,7 @@
-/** Durations in milliseconds. */
+/** Parses Go durations into milliseconds. */
 import { scaleExactly } from './exact';
 
-/** In nanoseconds. Both signs for "micro" are in use. */
+/** The length of each unit in nanoseconds. Both Unicode characters for "micro" are accepted. */
 const units: Readonly<Record<string, bigint>> = {
   ns: 1n,
   us: 1_000n,
@@ -17,7 +17,7 @@ const part = '([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)';
 const whole = new RegExp(`^[+-]?(?:0|(?:${part})+)$`);
 const parts = new RegExp(part, 'g');
 
-/** A Go duration as PD and TiDB Operator take it: `30m`, `1h30m`, `1.5h`. Nothing when they refuse it. */
+/** Parses a Go duration such as `1h30m` or `1.5h`, as PD and TiDB Operator do. Returns undefined if it is invalid. */
 export function parseGoDuration(text: string): number | undefined {
   if (!whole.test(text)) return undefined;
   let total = 0;

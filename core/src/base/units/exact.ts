@@ -1,14 +1,14 @@
-/** Decimal numbers times fractions, without the noise of `1.1 * 1e12`. */
+/** Multiplies decimal numbers by fractions without the rounding error of `1.1 * 1e12`. */
 
-/** A number as it is written in our files: `500`, `1.5`, `2e9`, `1_000`. */
+/** Matches a number as it is written in our files: `500`, `1.5`, `2e9`, `1_000`. */
 export const numberPattern = /[+-]?(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:[eE][+-]?\d+)?/;
 
-/** The double nearest to `decimal × numerator / denominator`; `decimal` must match `numberPattern`. */
+/** Returns the double nearest to `decimal × numerator / denominator`. `decimal` must match `numberPattern`. */
 export function scaleExactly(decimal: string, numerator: bigint, denominator: bigint): number {
   const [mantissa = '', exponent = '0'] = decimal.replace(/_/g, '').toLowerCase().split('e');
   const [whole = '', fraction = ''] = mantissa.split('.');
   const scale = Number(exponent) - fraction.length;
-  // Beyond what a double holds, and beyond what is worth the arithmetic.
+  // Such exponents are outside the range of a double, so skip the costly BigInt arithmetic.
   if (scale > 400) return Number(`${whole}${fraction}`) === 0 ? 0 : Number.POSITIVE_INFINITY;
   if (scale < -400) return 0;
   const digits = BigInt(`${whole}${fraction}`.replace(/^[+-]/, '') || '0');
@@ -18,7 +18,7 @@ export function scaleExactly(decimal: string, numerator: bigint, denominator: bi
   return mantissa.startsWith('-') ? -value + 0 : value;
 }
 
-/** Exact while both reduced parts stay below 2^53, and at most a few units in the last place off beyond. */
+/** Divides two integers. The result is exact if both are below 2^53 once reduced, and otherwise off by a few ulps. */
 function divideExactly(top: bigint, bottom: bigint): number {
   const shared = greatestCommonDivisor(top, bottom);
   return Number(top / shared) / Number(bottom / shared);

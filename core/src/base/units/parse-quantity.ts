@@ -1,4 +1,4 @@
-/** Quantities as our own files (plan, scenario) and formulas write them. */
+/** Parses the quantities in plans, scenarios and formulas. */
 import { type Dimension, type DimensionName, dimensions, multipliers, sameExponents } from './dimension';
 import { numberPattern, scaleExactly } from './exact';
 import { exactly, type Quantity } from './quantity';
@@ -6,12 +6,12 @@ import { suggest } from './suggest';
 import { parseUnit, type Unit } from './unit';
 
 export type QuantityProblemKind =
-  /** No number at its start. */
+  /** The text does not start with a number. */
   | 'no-number'
-  /** A number without a unit where one is needed. */
+  /** The number needs a unit and has none. */
   | 'no-unit'
   | 'unknown-unit'
-  /** A unit, but of something else: `500 GB` where a duration is wanted. */
+  /** The unit has the wrong dimension, such as `500 GB` for a duration. */
   | 'wrong-dimension';
 
 export interface QuantityProblem {
@@ -19,7 +19,7 @@ export interface QuantityProblem {
   readonly text: string;
   /** The part that is not understood. */
   readonly unit: string;
-  /** Whole quantities that may have been meant, likeliest first; each of them parses. */
+  /** The quantities that the user may have meant, likeliest first. Each of them is valid. */
   readonly suggestions: readonly string[];
 }
 
@@ -28,14 +28,14 @@ export type ParsedQuantity<D extends DimensionName> =
   | { readonly ok: false; readonly problem: QuantityProblem };
 
 const shape = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
-// Without exponents: `1e1e1…` could else be cut up in more ways than there is time for.
+// Exponents are excluded, because `1e1e1…` would cause exponential backtracking.
 const stepNumber = '[+-]?\\d[\\d_]*(?:\\.\\d+)?';
 const step = new RegExp(`(${stepNumber})\\s*([a-zµμ]+)\\s*`, 'gi');
 const steps = new RegExp(`^(?:${stepNumber}\\s*[a-zµμ]+\\s*){2,}$`, 'i');
 
 /**
- * Reads `500 GB`, `500GB`, `20 %/year`, `1h30m`, `40k`, `0`. The value is in the canonical unit of `dimension`.
- * Nothing is guessed: `500 G` is a problem with the suggestions `500 GB` and `500 GiB`.
+ * Parses a quantity such as `500 GB`, `20 %/year`, `1h30m`, `40k` or `0` into the canonical unit of `dimension`. It
+ * never guesses: `500 G` gives a problem with the suggestions `500 GB` and `500 GiB`.
  */
 export function parseQuantity<D extends DimensionName>(text: string, dimension: D): ParsedQuantity<D> {
   const trimmed = text.trim();
@@ -94,7 +94,7 @@ function inCanonical(number: string, unit: Unit, dimension: DimensionName): numb
   );
 }
 
-/** `1h30m`, in milliseconds. Nothing when a part is no duration. */
+/** Parses a compound duration such as `1h30m` into milliseconds. Returns undefined if a part is not a duration. */
 function sumOfSteps(text: string): number | undefined {
   let total = 0;
   for (const [, number = '', unitText = ''] of text.matchAll(step)) {

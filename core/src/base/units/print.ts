@@ -1,17 +1,17 @@
-/** Prints all numbers for people: sizes, times, shares and counts. No number ends in zeros after its point. */
+/** Formats all numbers for display: sizes, times, shares and counts. Trailing zeros after the point are dropped. */
 
 import { type Message, type Template, tr, verbatim } from '../messages/message';
 import { type DimensionName, dimensions } from './dimension';
 import { type Interval, isExact, type Quantity } from './quantity';
 import type { ByteFamily } from './unit';
 
-/** A number whose unit depends on the language. */
+/** A formatted number whose unit depends on the language. */
 export interface Printed extends Message {
   /** The English spelling. With the precision `exact`, `parseQuantity` reads it, so it may be written into a plan. */
   readonly text: string;
 }
 
-/** `rough` is for the few columns of a lens. `exact` keeps three digits, for a value that a file states or a formula gives. */
+/** `rough` is for a lens, which has little space. `exact` keeps three digits, for a value from a file or a formula. */
 type Precision = 'rough' | 'usual' | 'exact';
 
 const dayMs = 86_400_000;
@@ -30,7 +30,7 @@ const oneMonth = tr('{value} month');
 const months = tr('{value} months');
 const days = { unit: tr('{value} days'), ms: dayMs, below: Number.POSITIVE_INFINITY, wholeFrom: 10 };
 
-/** A time takes the first unit in which it is `below` the limit. From `wholeFrom` on, it is rounded to whole units. */
+/** A duration uses the first unit in which it is less than `below`. From `wholeFrom` on, it is rounded to whole units. */
 const timeUnits = [
   { unit: verbatim('{value} us'), ms: 1e-3, below: 999.5, wholeFrom: 10 },
   { unit: verbatim('{value} ms'), ms: 1, below: 999.5, wholeFrom: 10 },
@@ -39,7 +39,7 @@ const timeUnits = [
   { unit: tr('{value} h'), ms: 3_600_000, below: 72, wholeFrom: 72 },
 ];
 
-/** Prints three significant digits, or as many as stand before the point: `2.7`, `1,080`, `0.023`. */
+/** Prints three significant digits, or all digits before the point: `2.7`, `1,080`, `0.023`. */
 export function printNumber(value: number): string {
   if (!Number.isFinite(value)) return value > 0 ? '∞' : String(value);
   if (Math.abs(value) < 100) return String(Number(value.toPrecision(3)));
@@ -67,7 +67,7 @@ function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string; size: 
   return { symbol: symbols[power] ?? '', size: base ** power };
 }
 
-/** Rounds up to the three digits that `printBytes` shows in decimal units, so that a printed least size is enough. */
+/** Rounds up to the three digits that `printBytes` shows in decimal units, so that a printed minimum is sufficient. */
 export function roundedUp(bytes: number): number {
   let digit = 1;
   while (bytes > 1000 * digit) digit *= 10;
@@ -86,7 +86,7 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
   if (precision !== 'exact' && (ms >= 91 * dayMs || inMonths === 1 || inMonths === 2)) {
     return printed(inMonths === 1 ? oneMonth : months, printNumber(rounded(inMonths, 100)));
   }
-  // Nothing is `0 s`. Exactly one minute or hour is not printed as 60 of the smaller unit.
+  // Zero is printed as `0 s`. Exactly one minute or hour is not printed as 60 of the smaller unit.
   const { unit, wholeFrom, ...size } =
     timeUnits.find((one) => one.ms === (ms || 1000)) ??
     timeUnits.find((one) => Math.abs(ms) < one.below * one.ms) ??
@@ -95,14 +95,14 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
   return printed(unit, printNumber(precision === 'exact' ? value : rounded(value, wholeFrom)));
 }
 
-/** Prints a share of 0..1 as `70 %` or `33.3 %`. Unless it is exact, nearly nothing is `<0.1 %`, and nearly all is `>99.9 %`. */
+/** Prints a fraction as `70 %` or `33.3 %`. Unless `exact`, a value near 0 is `<0.1 %` and a value near 1 is `>99.9 %`. */
 export function printShare(share: number, precision: Precision = 'usual'): Printed {
   if (precision === 'exact') return printed(percent, printNumber(100 * share));
   const value = rounded(100 * share, precision === 'rough' ? 0 : 100);
   const step = precision === 'rough' ? 1 : 0.1;
   if (value === 0 && share > 0) return printed(percent, `<${step}`);
   if (value === 100 && share < 1) return printed(percent, `>${100 - step}`);
-  // Shares that add up to 1 may exceed it by an error of rounding.
+  // Shares that add up to 1 may exceed 1 by a rounding error.
   return printed(percent, value === 100 && share > 1 + 1e-9 ? '>100' : printNumber(value));
 }
 
@@ -143,7 +143,7 @@ export function printValue(value: number, dimension: DimensionName, family?: Byt
   }
 }
 
-/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. */
+/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` for an uncertain value. */
 export function printInterval(interval: Interval, dimension: DimensionName, family?: ByteFamily): string {
   const mid = printValue(interval.mid, dimension, family);
   if (isExact(interval)) return mid;

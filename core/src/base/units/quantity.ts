@@ -1,7 +1,7 @@
 import type { DimensionName } from './dimension';
 import type { ByteFamily } from './unit';
 
-/** Low, most likely and high value; all three are equal where one number was given. */
+/** The low, most likely and high value of an estimate. All three are equal for an exact number. */
 export interface Interval {
   readonly low: number;
   readonly mid: number;
@@ -9,14 +9,14 @@ export interface Interval {
 }
 
 /**
- * A value of one dimension, in that dimension's canonical unit (`dimensions` in `dimension.ts`: bytes,
- * milliseconds, bytes a second…). The tag keeps a duration from being passed for a size.
+ * A value in the canonical unit of its dimension, such as bytes or milliseconds (see `dimensions` in `dimension.ts`).
+ * The `dimension` tag prevents a duration from being passed as a size.
  */
 export interface Quantity<D extends DimensionName = DimensionName> extends Interval {
   readonly dimension: D;
-  /** For sizes and their rates: how the user wrote it, so that it is shown again so. */
+  /** The family of units in which the user wrote a size or a byte rate. It is printed in the same family. */
   readonly family?: ByteFamily;
-  /** The code of a price's currency, where that is not USD. The value is in that currency. */
+  /** The currency code of a price that is not in USD. The value is in that currency. */
   readonly currency?: string;
 }
 

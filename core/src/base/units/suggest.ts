@@ -1,9 +1,9 @@
-/** The nearest right word for a quantity that was not understood. */
+/** Suggests corrections for a quantity that could not be parsed. */
 import { nearestWords } from '../collections/nearest-words';
 import { type DimensionName, dimensions } from './dimension';
 import { numberPattern } from './exact';
 
-/** Slips that spelling alone does not explain: the reader must choose between two meanings. */
+/** Common wrong or ambiguous units, each with the units that it may mean. */
 const meanings: Readonly<Record<string, readonly string[]>> = {
   k: ['kB', 'KiB'],
   m: ['MB', 'MiB', 'min'],
@@ -48,12 +48,9 @@ const meanings: Readonly<Record<string, readonly string[]>> = {
 
 const leadingNumber = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
 
-/**
- * Up to three whole quantities that `text` may have meant, likeliest first. `fits` judges each, so that
- * nothing is proposed that would be refused again.
- */
+/** Returns up to three quantities that `text` may mean, likeliest first. Only those that `fits` accepts are returned. */
 export function suggest(text: string, dimension: DimensionName, fits: (text: string) => boolean): string[] {
-  // Full-width digits and signs of a Chinese input method, and thousands separators.
+  // Normalize the full-width characters of a Chinese input method, and remove thousands separators.
   const plain = text.normalize('NFKC').replace(/(\d),(?=\d{3}(?:\D|$))/g, '$1');
   const found = leadingNumber.exec(plain);
   if (found === null) return [];
@@ -69,7 +66,7 @@ export function suggest(text: string, dimension: DimensionName, fits: (text: str
       [''],
     ),
     unit.toLowerCase(),
-    // What lacks only its time: `20 %` for `20 %/year`.
+    // The unit may lack only its period, as in `20 %` for `20 %/year`.
     ...dimensions[dimension].units.filter((known) => known.startsWith(`${unit}/`)),
     ...byDistance(unit, dimensions[dimension].units),
   ];
@@ -79,7 +76,7 @@ export function suggest(text: string, dimension: DimensionName, fits: (text: str
   return [...new Set(whole)].filter(fits).slice(0, 3);
 }
 
-/** Where no unit stands, the usual ones; else those that differ in case or in a letter or two. */
+/** Returns the known units that are spelled like `unit`, or the usual units if `unit` is empty. */
 function byDistance(unit: string, known: readonly string[]): string[] {
   if (unit !== '') return nearestWords(unit, known);
   return ['GB', 'GiB'].every((size) => known.includes(size)) ? ['GB', 'GiB'] : known.slice(0, 2);

@@ -1,16 +1,16 @@
-/** The units that our own files and formulas know, and unit expressions made of them (`USD/GB/month`). */
+/** Defines the units of our own files and formulas, and parses compound units such as `USD/GB/month`. */
 import { combine, dimensionless, type Exponents, sameExponents } from './dimension';
 
-/** Whether a size was written in powers of 1000 or of 1024; printing keeps to it. */
+/** The base of a size's unit: powers of 1000 or of 1024. A size is printed in the family that it was written in. */
 export type ByteFamily = 'decimal' | 'binary';
 
 export interface Unit {
   readonly exponents: Exponents;
-  /** How many bytes, seconds, cores, dollars it is: an exact fraction. */
+  /** The size of the unit in bytes, seconds, cores and dollars, as an exact fraction. */
   readonly numerator: bigint;
   readonly denominator: bigint;
   readonly family?: ByteFamily;
-  /** A bit is no size of data here: it is taken in rates alone, so that `Gb` is never read for `GB`. */
+  /** True for a unit of bits. Bits are accepted only in rates, so that `Gb` is never mistaken for `GB`. */
   readonly bits?: boolean;
 }
 
@@ -28,10 +28,10 @@ const binary = (power: number) => size(1024n, power, 'binary');
 const bits = (power: number): Unit => ({ ...decimal(power), denominator: 8n, bits: true });
 const time = (numerator: bigint, denominator = 1n): Unit => ({ exponents: seconds, numerator, denominator });
 
-/** A year of 365 days; a month is a twelfth of it, the 730 hours that clouds bill. */
+/** A year of 365 days, in seconds. A month is a twelfth of it, the 730 hours that cloud providers bill. */
 const year = 365n * 86_400n;
 
-/** Spelled exactly so: upper and lower case carry meaning (`MB` and `Mbit`, `ms` and `min`). */
+/** The units by name. Names are case-sensitive. */
 export const units: ReadonlyMap<string, Unit> = new Map([
   ...named({ exponents: dimensionless, numerator: 1n, denominator: 100n }, '%'),
   ...named({ exponents: bytes, numerator: 1n, denominator: 1n }, 'B', 'byte', 'bytes'),
@@ -76,8 +76,8 @@ function named(unit: Unit, ...names: readonly string[]): [string, Unit][] {
 }
 
 /**
- * Reads `GB`, `GB/day`, `/year`, `USD/GB/month`; the empty text is a plain number. Gives the first part that
- * is no unit where there is one.
+ * Parses a unit such as `GB`, `GB/day`, `/year` or `USD/GB/month`. An empty text is a plain number. If a part is not
+ * a unit, returns the first such part as `unknown`.
  */
 export function parseUnit(text: string): { readonly unit: Unit } | { readonly unknown: string } {
   const parts = text.split('/').map((part) => part.trim());
@@ -85,7 +85,7 @@ export function parseUnit(text: string): { readonly unit: Unit } | { readonly un
   for (const [index, part] of parts.entries()) {
     if (part === '' && index === 0) continue;
     const unit = units.get(part);
-    // Nothing is measured by the percent.
+    // A dimensionless unit such as `%` cannot be a divisor.
     const isMeasure = index === 0 || (unit !== undefined && !sameExponents(unit.exponents, dimensionless));
     if (unit === undefined || !isMeasure) return { unknown: part === '' ? text : part };
     whole = index === 0 ? unit : divide(whole, unit);

@@ -1,4 +1,4 @@
-/** The secrets in URLs, and in the data source names of Go's MySQL driver: `user:password@tcp(host:4000)/`. */
+/** Finds the secrets in URLs, and in the data source names of Go's MySQL driver: `user:password@tcp(host:4000)/`. */
 
 import { isPublicValue, isSecretName } from './names';
 import { cover, replaced, type Span } from './span';
@@ -7,7 +7,7 @@ import { cover, replaced, type Span } from './span';
 const slashes = String.raw`:\\?\/\\?\/`;
 const user = String.raw`(?<![\w.:/@\\-])(?!mailto:)[\w.-]{1,64}:(?!\\?\/\\?\/)`;
 
-/** Each reaches to the last `@`, because a password may hold `@` and `/`. */
+/** The patterns of `user:password`. Each extends to the last `@`, because a password may contain `@` and `/`. */
 const userInfos = [
   // After a scheme, a password may have spaces too. A number after the colon is a port.
   String.raw`(?<=${slashes})[^\s/:@]{0,64}:(?!\d+(?:[\s/,"']|$))(?:(?!${slashes}).){1,2048}(?=@)`,
@@ -21,7 +21,7 @@ const userInfos = [
 const parameter = /(?<=[?&]|\\u0026)([\w.-]{1,64})=((?:(?!\\u0026)[^\s&])+)/g;
 const userAndPassword = 'user_and_password';
 
-/** Returns the users with their passwords, and the values of secret parameters. */
+/** Returns the spans of each `user:password`, and of the values of secret query parameters. */
 export function secretsInAddresses(text: string): Span[] {
   const spans: Span[] = [];
   if (text.includes('@')) {
@@ -42,7 +42,7 @@ export function secretsInAddresses(text: string): Span[] {
   return spans;
 }
 
-/** Returns the text with the secrets of its addresses covered. */
+/** Returns the text with the secrets in its addresses masked by `•`. */
 export function coverAddresses(text: string): string {
   const spans = secretsInAddresses(text);
   return spans.length === 0 ? text : replaced(text, spans, cover);

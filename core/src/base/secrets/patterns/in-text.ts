@@ -1,6 +1,6 @@
 /**
- * The secrets in text that has no tree: SQL, shell commands, comments, and files with a syntax error. Where such a secret ends is
- * not known for sure, so a span may reach too far, but must not end too early.
+ * Finds the secrets in unparsed text: SQL, shell commands, comments, and files with a syntax error. The end of such a
+ * secret is uncertain, so a span may be too long, but must never be too short.
  */
 
 import { secretsInAddresses } from './addresses';
@@ -10,7 +10,7 @@ import { joined, type Span } from './span';
 const sqlString = String.raw`'(?:\\[\s\S]|''|[^'\\])*'?|"(?:\\[\s\S]|""|[^"\\])*"?`;
 const shellWord = String.raw`(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+`;
 
-/** The first group of each is the secret. */
+/** The first capture group of each pattern is the secret. */
 const patterns = [
   String.raw`\bIDENTIFIED\s+(?:WITH\s+\S+\s+)?(?:BY|AS)\s*(?:PASSWORD\s*)?(${sqlString})`,
   String.raw`\bPASSWORD\s*(?:\(\s*|FOR\s+\S+\s*=\s*)?(${sqlString})`,
@@ -26,10 +26,10 @@ const patterns = [
     ].map((source) => new RegExp(source, 'dg')),
   );
 
-/** `name: `, `name = `, `"name": ` and `--name `. */
+/** Matches `name: `, `name = `, `"name": ` and `--name `. */
 const assignment = /(?<![\w.-])(?:([\w.-]+)\\?["']?[ \t]*[:=：]|(--?[A-Za-z][\w.-]*)[ \t](?![ \t]*-))[ \t]*/g;
 
-/** The `value` that follows or precedes the `name` of a variable of the environment. */
+/** Matches the `name` of an environment variable, whose `value` comes before or after it. */
 const variable = /\bname["']?:[ \t]*["']?([\w.-]+)/g;
 
 /** Returns the secrets in a text of any kind, in their order. */
@@ -59,7 +59,7 @@ function isBesideSecretName(text: string, at: number): boolean {
   return [...around.matchAll(variable)].some(([, name = '']) => isSecretName(name));
 }
 
-/** Returns the span of a value without its quotes, or none if the value is public. */
+/** Returns the span of a value without its quotes, or an empty list if the value is public. */
 function guessed(text: string, from: number, to: number): Span[] {
   const value = text.slice(from, to).trimEnd();
   const quotes = /^(["'])[\s\S]*\1$/.test(value) ? 1 : 0;
@@ -67,7 +67,7 @@ function guessed(text: string, from: number, to: number): Span[] {
   return isPublicValue(text.slice(span.from, span.to)) ? [] : [span];
 }
 
-/** A value reaches to the end of its line or of its triple quotes, and over the lines below that are indented more than its name. */
+/** Returns the end of a value: its closing triple quotes, or else its last line that is indented deeper than its name. */
 function valueEnd(text: string, nameAt: number, from: number): number {
   const quotes = /^(?:"""|''')/.exec(text.slice(from, from + 3))?.[0];
   if (quotes !== undefined) {

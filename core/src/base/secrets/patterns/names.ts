@@ -1,10 +1,10 @@
-/** The names of keys, variables and flags whose values are secrets. */
+/** Recognizes the names of keys, variables and flags whose values are secrets. */
 
 import { editDistance } from '../../collections/nearest-words';
 
 /**
- * How such a name ends, without its separators, and how many letters may be wrong in it. A misspelt key has a finding, so its
- * line is the one that gets printed.
+ * The endings of secret names, without separators, each with the number of typos allowed. Typos matter because a
+ * misspelt key has a finding, so its line is printed.
  */
 const endings: Readonly<Record<string, number>> = {
   password: 2,
@@ -33,13 +33,13 @@ const endings: Readonly<Record<string, number>> = {
   bearertoken: 1,
 };
 
-/** These count also without a separator before them, as in `PGPASSWORD`. */
+/** Matches the endings that need no separator before them, as in `PGPASSWORD`. */
 const joinedEnding = /(?:password|passwd|secret|token|tokn|toekn)$/;
 
-/** Variables of the environment have freer names, such as `SIGNING_KEY` and `DB_PASSWORD_ROOT`. */
+/** Matches the further secret names of environment variables, such as `SIGNING_KEY` and `DB_PASSWORD_ROOT`. */
 const secretVariable = /_KEY$|(?:^|_)(?:PASSWORD|SECRET|TOKEN)_/;
 
-/** Says where a secret is or what it is like, as `password_file` and `secretName` do. */
+/** Returns whether a name only locates or describes a secret, as `password_file` and `secretName` do. */
 export function describesSecret(name: string): boolean {
   return /(?:name|ref|file|path|dir|type|url|limit|length|ttl)$/i.test(name);
 }
@@ -74,14 +74,14 @@ function judge(name: string): boolean {
   });
 }
 
-/** Returns how many letters of `word` are nowhere in `text`. Each needs an edit, so this spares most edit distances. */
+/** Returns how many letters of `word` do not occur in `text`. This is a cheap lower bound of the edit distance. */
 function lettersMissing(word: string, text: string): number {
   let count = 0;
   for (const letter of word) if (!text.includes(letter)) count++;
   return count;
 }
 
-/** Returns whether a value keeps nothing secret whatever its name is: it is empty, a boolean, or the name of a variable. */
+/** Returns whether a value is never a secret: it is empty, null, a boolean, or a reference to a variable. */
 export function isPublicValue(text: string): boolean {
   return /^(?:true|false|null|~|)$/i.test(text.trim()) || /^\$[({][A-Z][A-Z\d_]*[)}]$/.test(text);
 }

@@ -2,11 +2,11 @@
 export interface Span {
   readonly from: number;
   readonly to: number;
-  /** What the text calls it, such as the keys of TOML that lead to it. Empty if it is the whole text. */
+  /** The name of the secret within the text, such as its TOML keys. Empty if the secret is the whole text. */
   readonly path: readonly string[];
-  /** The span is the secret and nothing else, so a variable can take its place. Otherwise it may reach further, to be safe. */
+  /** True if the span is exactly the secret, so that a variable can replace it. Otherwise the span may be too long. */
   readonly isExact: boolean;
-  /** It stands between double quotes within the text, where quotes and backslashes are escaped. */
+  /** True if the secret is inside double quotes, in which quotes and backslashes are escaped. */
   readonly isEscaped?: boolean;
 }
 
@@ -21,7 +21,7 @@ export function joined(spans: readonly Span[]): Span[] {
   return all;
 }
 
-/** Returns the text with other text in place of each span. */
+/** Returns the text with each span replaced by the result of `replace`. */
 export function replaced(
   text: string,
   spans: readonly Span[],
@@ -35,7 +35,7 @@ export function replaced(
   return result + text.slice(at);
 }
 
-/** Returns `•` for each character but white space, so that lines and columns stay where they are. */
+/** Replaces each character except white space with `•`, so that lines and columns do not shift. */
 export function cover(secret: string): string {
   return secret.replace(/\S/g, '•');
 }

@@ -1,4 +1,4 @@
-/** The one way from edits to a user's files. It merges equal edits, tries them, and refuses those that would do damage. */
+/** Checks every edit of a user's file. It merges equal edits, applies them to a copy, and refuses harmful edits. */
 
 import { groupBy } from '../../collections/maps';
 import { message, tr } from '../../messages/message';
@@ -34,8 +34,8 @@ export interface FileChange {
 }
 
 /**
- * Returns what the edits make of each file that they touch. A file that is not among `files` is created. Refuses edits
- * that overlap, add a syntax error, or change a value that they were not made for. A file that holds JSON stays JSON.
+ * Returns the change to each file that the edits touch. A file that is not among `files` is created. Refuses edits
+ * that overlap, add a syntax error, or change a value that they do not target. A file that holds JSON stays JSON.
  */
 export function checkEdits(edits: readonly Edit[], files: readonly ParsedFile[]): Result<FileChange[]> {
   const changes: FileChange[] = [];
@@ -101,7 +101,7 @@ function brokenToml({ documents }: ParsedFile): number {
   return documents.reduce((sum, { root }) => sum + count(root), 0);
 }
 
-/** Returns the change between two texts as one edit of whole lines, so that the cursor and the marks on other lines stay. */
+/** Returns the difference between two texts as one edit of whole lines, so an editor keeps its cursor on other lines. */
 export function changeBetween(
   path: string,
   before: string,

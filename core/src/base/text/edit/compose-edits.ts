@@ -1,11 +1,14 @@
-/** Edits made one after the other, as edits to the text that stood there first. */
+/** Combines successive rounds of edits into one list of edits to the original text. */
 import type { Edit } from '../tree/node';
 import { splicesOf } from './splice';
 
-/** A stretch of the first text that is still there, or what was put between two of them. */
+/** A range of the original text that is still present, or an inserted string. */
 type Piece = { readonly from: number; readonly to: number } | string;
 
-/** `rounds`: each to the text that the round before left. The edits of a round do not overlap. */
+/**
+ * Returns edits to `text` with the effect of all `rounds`. Each round applies to the result of the round before. The
+ * edits of one round must not overlap.
+ */
 export function composeEdits(path: string, text: string, rounds: readonly (readonly Edit[])[]): Edit[] {
   const block = { path, text, start: 0 };
   const pieces = rounds.reduce(edited, [{ from: 0, to: text.length }]);
@@ -34,7 +37,7 @@ function edited(pieces: readonly Piece[], edits: readonly Edit[]): Piece[] {
   return [...result, ...between(pieces, at, Number.POSITIVE_INFINITY)];
 }
 
-/** What the pieces show from one offset of their text up to another. */
+/** Returns the pieces that make up the range `[from, to)` of the edited text. */
 function between(pieces: readonly Piece[], from: number, to: number): Piece[] {
   let start = 0;
   return pieces.flatMap((piece): Piece[] => {

@@ -1,10 +1,10 @@
-/** A node as new YAML text, with aliases written out and without comments. */
+/** Writes a node as new YAML text, with aliases expanded and without comments. */
 
 import type { ScalarNode, YamlNode } from '../tree/node';
 import { entries, resolve } from '../tree/walk';
 import { doubleQuoted, stringText } from './render';
 
-/** The new text of the scalar at a dotted path; undefined keeps it. */
+/** Returns the new text of the scalar at a dotted path, or undefined to keep the scalar. */
 export type Replace = (path: string, text: string) => string | undefined;
 
 /** Returns the copy on one line. Plain scalars stay plain, because quotes would change their type. */
@@ -17,7 +17,7 @@ export function copyInFlow(source: YamlNode | undefined, replace?: Replace, path
   });
 }
 
-/** Returns the copy on one line, with quotes around all but single words and numbers. `replace` may give other YAML for a scalar. */
+/** Returns the copy on one line, quoting all scalars except single words and numbers. `replace` may override a scalar. */
 export function quotedInFlow(
   source: YamlNode | undefined,
   replace?: (scalar: ScalarNode) => string | undefined,
@@ -30,7 +30,7 @@ export function quotedInFlow(
   );
 }
 
-/** `write` gets each value with its path, and each key without one. */
+/** Writes a node in flow style. `write` is called for each value with its path, and for each key without a path. */
 function inFlow(
   source: YamlNode | undefined,
   path: string[],
@@ -46,7 +46,7 @@ function inFlow(
   return `{ ${pairs.join(', ')} }`;
 }
 
-/** The lines of the copy. Each map keeps its style. */
+/** Returns the lines of the copy. Each map keeps its flow or block style. */
 export function copyLines(source: YamlNode | undefined, replace?: Replace, path: string[] = []): string[] {
   const node = resolve(source);
   if (node?.kind !== 'map' || node.flow) return [copyInFlow(node, replace, path)];

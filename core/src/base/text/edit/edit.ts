@@ -1,6 +1,6 @@
 /**
- * Changes to a file that touch nothing else: comments, quotes, indentation and line ends stay. Each function
- * returns edits for `checkEdits`.
+ * Builds minimal edits of a YAML file, which preserve comments, quotes, indentation and line ends. Callers pass the
+ * edits to `checkEdits`.
  */
 
 import type { Block, Edit, MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
@@ -24,7 +24,7 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
   return spliced(text, splicesOf(edits));
 }
 
-/** Whether two edits touch a common stretch, so that they cannot be applied together. */
+/** Returns whether two edits overlap, so that they cannot be applied together. */
 export function editsOverlap(a: Edit, b: Edit): boolean {
   const first = absolute(a.at);
   const second = absolute(b.at);
@@ -51,12 +51,12 @@ export function replaceScalar(node: ScalarNode, value: string | number | boolean
   }
 }
 
-/** An empty scalar stands right behind its dash or colon, so that a space is needed. */
+/** Prepends a space if the text replaces an empty scalar, which is placed directly after its dash or colon. */
 function spaced({ block, from, to }: Place, text: string): string {
   return from === to && /\S/.test(block.text[from - 1] ?? ' ') ? ` ${text}` : text;
 }
 
-/** A literal block scalar at the old one's indentation, or a quoted one where the value cannot be one. */
+/** Returns the value as a literal block scalar at the old indentation, or in quotes if a block cannot represent it. */
 function blockScalar(node: ScalarNode, value: string): string {
   const { text } = node.block;
   const source = text.slice(node.from, node.to);
@@ -71,12 +71,12 @@ function blockScalar(node: ScalarNode, value: string): string {
   return [`|${chomp}`, ...written].join(lineBreakOf(text)) + lastBreak(node);
 }
 
-/** A block scalar's range holds its last line break; what replaces it must keep that. */
+/** Returns the line break that ends a place, or ''. A block scalar includes that break, so a replacement must keep it. */
 function lastBreak({ block, from, to }: Place): string {
   return to > from && block.text[to - 1] === '\n' ? lineBreakOf(block.text) : '';
 }
 
-/** Gives a pair of a map a value, whatever it had before. A collection is replaced as a whole. */
+/** Sets the value of a pair. An old list or map is replaced as a whole. */
 export function setValue(map: MapNode, pair: Pair, value: EditValue): readonly Edit[] {
   const old = pair.value;
   if (old?.kind === 'scalar' && isScalarValue(value) && value !== null) return replaceScalar(old, value);
@@ -94,7 +94,7 @@ export function setValue(map: MapNode, pair: Pair, value: EditValue): readonly E
     newText,
   });
   if (old === undefined) {
-    // New lines go below a comment that stands behind the key.
+    // New lines are inserted below a comment that follows the key.
     const comment = fresh.startsWith(lineBreak) && /^[ \t]+#.*/.exec(text.slice(from, lineEnd(text, from)));
     const at = from + (comment && colon !== undefined ? comment[0].length : 0);
     return [edit(at, at, (colon === undefined ? ':' : '') + fresh)];
@@ -103,30 +103,30 @@ export function setValue(map: MapNode, pair: Pair, value: EditValue): readonly E
   const ends = lastBreak({ block, from, to });
   const headTo = from + text.slice(from, lineEnd(text, from)).trimEnd().length;
   if (to <= headTo || !/^[ \t]+#/.test(text.slice(from, headTo))) return [edit(from, to, fresh + ends)];
-  // A comment stands behind the key and the value below it: the comment stays where it is.
+  // A comment follows the key, and the value is on the lines below. Keep the comment in place.
   const head = fresh.split(lineBreak, 1)[0] ?? '';
   return [edit(from, from, head), edit(headTo, to, fresh.slice(head.length) + ends)];
 }
 
-/** An offset of a place in another block of the same file. */
+/** Converts an offset in the block of `place` to an offset in `block`. Both blocks must be of the same file. */
 export function localOffset(block: Block, place: Place, offset: number): number {
   return offset + place.block.start - block.start;
 }
 
-/** Nobody writes longer ones behind `?`. */
+/** How many characters before a key are searched for a `?`. An anchor may lie in between. */
 const longestAnchor = 1000;
 
-/** Maps with `? key`, or in brackets (`[a: 1]`): nobody writes topologies so; these edits leave them alone. */
+/** Returns whether a map has `? key` entries or lacks its braces (`[a: 1]`). Such rare maps are not edited. */
 function isUnusual(map: MapNode): boolean {
   if (map.flow && map.block.text[map.from] !== '{') return true;
   return map.pairs.some(({ key }) => {
-    // Not from the start of the line, which may be the whole file.
+    // Do not search from the start of the line, because one line may be the whole file.
     const before = key.block.text.slice(Math.max(0, key.from - longestAnchor), key.from);
     return /\?[ \t]+(?:\S+[ \t]+)?$/.test(before);
   });
 }
 
-/** Adds a key behind another one or at the end of a map, at the map's indentation or inside its braces. */
+/** Adds a key after the pair `behind`, or at the end of the map. Keeps the map's indentation or flow style. */
 export function insertKey(map: MapNode, key: string, value: EditValue, behind?: Pair): readonly Edit[] {
   if (isUnusual(map)) return [];
   if (map.flow)
@@ -142,7 +142,7 @@ export function insertItem(list: SequenceNode, value: EditValue): readonly Edit[
   return insertLine(list, column, itemLines(value, column, lineBreakOf(list.block.text)));
 }
 
-/** Adds items or pairs that are YAML already, each as its lines. In a flow collection each must be in flow style. */
+/** Appends items or pairs, each given as lines of YAML. For a flow collection, each must be in flow style. */
 export function appendYaml(
   node: MapNode | SequenceNode,
   added: readonly (readonly string[])[],
@@ -157,10 +157,7 @@ export function appendYaml(
   return insertLine(node, column, lines.join(lineBreakOf(node.block.text) + ' '.repeat(column)));
 }
 
-/**
- * Sets the value at a path of keys below a map; maps that are missing on the way are made. Nothing where a
- * list or a scalar stands in the way.
- */
+/** Sets the value at a path of keys, and creates missing maps. Returns no edits if a list or a scalar is on the path. */
 export function setPath(map: MapNode, path: readonly string[], value: EditValue): readonly Edit[] {
   const [key, ...rest] = path;
   if (key === undefined) return [];
@@ -173,8 +170,8 @@ export function setPath(map: MapNode, path: readonly string[], value: EditValue)
 }
 
 /**
- * Removes a pair with its lines, and the comment behind it. The last pair leaves an empty map, so that the
- * key above does not become null. Nothing where lines below it could not be read, and would be left.
+ * Removes a pair with its lines and its trailing comment. Removing the only pair leaves `{}`, so that the parent key
+ * does not become null. Returns no edits if unparsed lines below the pair would be left behind.
  */
 export function removePair(map: MapNode, pair: Pair): readonly Edit[] {
   const index = map.pairs.indexOf(pair);
@@ -197,19 +194,19 @@ export function removePair(map: MapNode, pair: Pair): readonly Edit[] {
   }
   const from = localOffset(block, pair, pair.from);
   const end = behindLine(text, to);
-  // The first key of a list item shares its line with the dash, which stays for the next one.
+  // The first key of a list item shares its line with the dash. Keep the dash for the next key.
   if (/\S/.test(text.slice(lineFrom(text, from), from)))
     return edit(from, end + indentOf(text, end, lineEnd(text, end)));
   return removeLines(block, from, to);
 }
 
-/** What stands below a key without a value, and deeper, is its value: too deep, or broken. */
+/** Returns whether a key has no parsed value but has deeper lines below it, which are broken or nested too deeply. */
 function hasUnread({ block: { text }, key, from, to, value }: Pair): boolean {
   if (value !== undefined) return false;
   return key.from === from && indentBelow(text, behindLine(text, to)) > from - lineFrom(text, from);
 }
 
-/** How far the next line is indented that is neither empty nor a comment; -1 where there is none. */
+/** Returns the indentation of the next line that is neither empty nor a comment, or -1 if there is none. */
 function indentBelow(text: string, from: number): number {
   for (let at = from; at < text.length; at = lineEnd(text, at) + 1) {
     const end = lineEnd(text, at);
@@ -218,7 +215,7 @@ function indentBelow(text: string, from: number): number {
   return -1;
 }
 
-/** Removes the lines that hold a stretch. */
+/** Removes the whole lines that contain the range `[from, to)`. */
 export function removeLines(block: Block, from: number, to: number): readonly Edit[] {
   const { text } = block;
   const start = lineFrom(text, from);
@@ -239,7 +236,7 @@ function insertInFlow(
   return [{ at: { block, from, to: from }, newText: `, ${added}` }];
 }
 
-/** A line of its own below the node's last one. Nothing where deeper lines follow: they could not be read, and would change owners. */
+/** Inserts lines below a node. Returns no edits if deeper, unparsed lines follow, because their parent would change. */
 function insertLine(node: MapNode | SequenceNode | Pair, column: number, lines: string): readonly Edit[] {
   const { block } = node;
   const lineBreak = lineBreakOf(block.text);
@@ -250,7 +247,7 @@ function insertLine(node: MapNode | SequenceNode | Pair, column: number, lines: 
   return [{ at: { block, from, to: from }, newText: lead + ' '.repeat(column) + lines + tail }];
 }
 
-/** The start of the line behind the one that ends at or behind `to`; a block scalar ends with its line break. */
+/** Returns the start of the line after the offset `to`, or `to` itself if it follows a line break. */
 export function behindLine(text: string, to: number): number {
   if (to > 0 && text[to - 1] === '\n') return to;
   return Math.min(text.length, lineEnd(text, to) + 1);
@@ -260,7 +257,7 @@ function columnOf({ block, from }: Place): number {
   return from - lineFrom(block.text, from);
 }
 
-/** The start of the line that holds `at`, behind a byte order mark. */
+/** Returns the start of the line that contains `at`, after any byte order mark. */
 function lineFrom(text: string, at: number): number {
   const from = lineStart(text, at);
   return text.charCodeAt(from) === 0xfeff ? from + 1 : from;

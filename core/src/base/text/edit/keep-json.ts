@@ -1,4 +1,4 @@
-/** Edits are written as YAML. In a file that holds JSON, their words need double quotes. */
+/** Keeps a JSON file valid JSON. Edits are written as YAML, so their keys and strings may need double quotes. */
 
 import { parseJsonValue } from '../json/value';
 import { parseFile } from '../parse';

@@ -1,29 +1,29 @@
-/** The key that a block map is the value of, found in the text: a node does not know what it stands in. */
+/** Finds the parent key of a block map by searching the text, because nodes have no link to their parent. */
 
 import type { MapNode } from '../tree/node';
 import { lineStart } from '../yaml/lexical';
 
-/** The line of a key whose value stands on the lines below. */
+/** The line of a key whose value is on the lines below. */
 export interface KeyLine {
   readonly from: number;
-  /** The column of the key, behind the dashes before it. */
+  /** The column of the key, after any list dashes. */
   readonly column: number;
-  /** Where a value can be written on the line: behind the colon, before a comment. */
+  /** The offset at which a value can be written on the line: after the colon and before a comment. */
   readonly valueAt: number;
-  /** Key and colon alone, and no comment between them and the value. */
+  /** True if the line has only the key and its colon, and no comment precedes the value. */
   readonly bare: boolean;
 }
 
-/** `key:`, perhaps with an anchor or a tag, and a comment. */
+/** Matches `key:`, with an optional anchor or tag and an optional comment. */
 const keyLine = /^( *(?:- +)*)(?:"[^"]*"|'[^']*'|[^\s#"'][^#]*?):(?: +[&!]\S+)?(?= *(#.*)?\r?$)/;
 
-/** Nothing for a map that begins on the line of its key or dash. */
+/** Returns the line of a map's parent key, or undefined if the map begins on the line of its key or dash. */
 export function keyAbove({ block: { text }, from }: MapNode): KeyLine | undefined {
   const start = lineStart(text, from);
   return text.slice(start, from).trim() === '' ? keyLineAbove(text, start, from - start) : undefined;
 }
 
-/** The key above the lines from `from` on, which are indented by `column`. */
+/** Returns the line of the parent key of the lines that start at `from` and are indented by `column`. */
 export function keyLineAbove(text: string, from: number, column: number): KeyLine | undefined {
   let commented = false;
   for (let to = from - 1; to >= 0; to = lineStart(text, to) - 1) {

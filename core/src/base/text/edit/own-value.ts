@@ -1,4 +1,4 @@
-/** Gives an instance a value of its own in place of one that it takes from a YAML anchor. The other users keep theirs. */
+/** Replaces a value that an instance takes from a YAML anchor. The anchor and its other users are unchanged. */
 
 import { aliasesOf } from '../tree/alias-copy';
 import type { AliasNode, Edit, MapNode, ParsedFile, YamlNode } from '../tree/node';

@@ -4,8 +4,8 @@ import { behindLine, localOffset, removeLines, removePair } from './edit';
 import { type KeyLine, keyAbove, keyLineAbove } from './key-above';
 
 /**
- * Removes a pair, and the keys above that it leaves without anything, such as the `config:` of an instance. A key
- * with a comment or an anchor stays, with an empty map.
+ * Removes a pair, and any parent keys that become empty, such as the `config:` of an instance. A parent key with a
+ * comment or an anchor stays, with an empty map.
  */
 export function removeBranch(map: MapNode, pair: Pair): readonly Edit[] {
   const alone = removePair(map, pair);
@@ -28,7 +28,7 @@ export function removeBranch(map: MapNode, pair: Pair): readonly Edit[] {
   return [{ at: { block, from: emptied.valueAt, to: emptied.valueAt }, newText: ' {}' }, ...lines];
 }
 
-/** Whether a key, whose value ends at `to`, is the only one of its map. */
+/** Returns whether a key, whose value ends at `to`, is the only key of its map. */
 function isAlone(text: string, { from, column }: KeyLine, to: number): boolean {
   for (let end = from - 1; end >= 0; end = lineStart(text, end) - 1) {
     const line = text.slice(lineStart(text, end), end);

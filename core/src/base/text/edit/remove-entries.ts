@@ -6,9 +6,9 @@ import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
 import { behindLine } from './edit';
 
 /**
- * `text` is that of the whole file, and `removed` are items or pairs of `node`. An entry with lines of its own goes with
- * them, with the comments on them, and with the comment lines directly above it. Such lines stay if they name a
- * value of the next entry, as `# zone b` does above the first of several stores.
+ * Returns edits that remove the items or pairs `removed` from `node`. `text` is the whole file. An entry on lines of
+ * its own is removed with those lines and with the comment lines directly above it. The comment lines stay if they
+ * name a value of the next entry, as `# zone b` does above the first of several stores.
  */
 export function removeEntries(
   text: string,
@@ -31,7 +31,7 @@ export function removeEntries(
         next !== undefined && namesValueOf(text.slice(comments, line), text.slice(next.from, next.to));
       return cut(isHeading ? line : comments, behindLine(text, to));
     });
-    // The last entry in brackets may have no comma behind it, and in JSON it must not have one.
+    // If the last entry had no trailing comma, remove the comma of the new last entry too. JSON forbids it.
     const commaAt = (at: number) =>
       /^[ \t]*,/.test(text.slice(at, lineEnd(text, at))) ? text.indexOf(',', at) : undefined;
     const [last, lastKept] = [spans.at(-1), spans.findLast(({ isRemoved }) => !isRemoved)];
@@ -41,7 +41,7 @@ export function removeEntries(
         : undefined;
     return comma === undefined ? lines : [cut(comma, comma + 1), ...lines];
   }
-  // Each takes one comma along: that behind it, or at the end of the collection that before it.
+  // Remove the comma after each entry, or the comma before it at the end of the collection.
   const lastKept = spans.findLastIndex(({ isRemoved }) => !isRemoved);
   return spans.flatMap(({ from, to, isRemoved }, at) => {
     if (!isRemoved) return [];
@@ -56,7 +56,7 @@ function standsAlone(text: string, from: number, to: number): boolean {
   );
 }
 
-/** An item may begin on a line below its dash. */
+/** Returns the start of the line that has an item's dash. The item may begin on a later line. */
 function dashLine(text: string, from: number): number {
   let start = lineStart(text, from);
   while (start > 0 && !/^ *-\s/.test(text.slice(start, from))) start = lineStart(text, start - 1);

@@ -9,12 +9,12 @@ export type EditValue =
   | readonly EditValue[]
   | { readonly [key: string]: EditValue };
 
-/** Words that one decoder or another takes for a boolean or null. */
+/** Matches the words that some YAML decoder reads as a boolean, as null or as a merge key. */
 const reserved = /^(?:y|n|yes|no|on|off|true|false|null|~|<<)$/i;
 
 /**
- * A string as YAML text that every decoder reads as this string: plain where nothing can be mistaken (words,
- * paths, addresses), else in double quotes. Fits block and flow context alike.
+ * Returns a string as YAML that every decoder reads as that string, in block and in flow context. Unambiguous words,
+ * paths and addresses stay plain. Other strings are double-quoted.
  */
 export function stringText(value: string): string {
   const isWord = /^[A-Za-z_/][\w./@+-]*(?::[\w/][\w./@+-]*)*$/.test(value) && !reserved.test(value);
@@ -22,7 +22,7 @@ export function stringText(value: string): string {
   return isWord || isAddress ? value : doubleQuoted(value);
 }
 
-/** JSON's escapes are YAML's too; the control characters that JSON leaves alone are escaped as well. */
+/** Returns a double-quoted string with JSON's escapes, which YAML shares. Also escapes characters that YAML forbids. */
 export function doubleQuoted(value: string): string {
   const byNumber = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(value).replace(/[\u007f-\u009f\u2028\u2029\ufeff\ufffd]/g, byNumber);
@@ -32,7 +32,7 @@ export function isScalarValue(value: EditValue): value is string | number | bool
   return value === null || typeof value !== 'object';
 }
 
-/** A scalar, `[a, b]` or `{k: v}` on one line. */
+/** Returns a value on one line: a scalar, `[a, b]` or `{ k: v }`. */
 export function flowText(value: EditValue): string {
   if (typeof value === 'string') return stringText(value);
   if (isScalarValue(value)) return String(value);
@@ -42,8 +42,8 @@ export function flowText(value: EditValue): string {
 }
 
 /**
- * The lines of `key: value` at a column, without their indentation on the first line and without the last
- * line break. Lists of scalars are written in flow style, as topologies have them.
+ * Returns the lines of `key: value` at a column, without the first line's indentation and the last line break. Lists
+ * of scalars are written in flow style, as is usual in topologies.
  */
 export function pairLines(key: string, value: EditValue, column: number, lineBreak: string): string {
   const head = `${stringText(key)}:`;
@@ -55,7 +55,7 @@ export function pairLines(key: string, value: EditValue, column: number, lineBre
   return [head, ...lines.map((line) => indent + line)].join(lineBreak);
 }
 
-/** The lines of `- value` at a column, like `pairLines`. */
+/** Returns the lines of `- value` at a column, like `pairLines`. */
 export function itemLines(value: EditValue, column: number, lineBreak: string): string {
   if (isScalarValue(value) || isFlat(value) || isList(value)) return `- ${flowText(value)}`;
   const indent = ' '.repeat(column + 2);
@@ -72,7 +72,7 @@ function isList(value: EditValue): value is readonly EditValue[] {
   return Array.isArray(value);
 }
 
-/** A comment of YAML. A text from outside cannot end it. */
+/** Returns a YAML comment. Line breaks in the text are replaced, so untrusted text cannot end the comment. */
 export function commentLine(text: string): string {
   return `# ${sanitizeLine(text)}`;
 }

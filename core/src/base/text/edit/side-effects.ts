@@ -1,6 +1,6 @@
 /**
- * Finds a value that edits change although they were not made for it. A key or a scalar is meant if an edit touches its
- * text, and if that edit was made through the same aliases. Everything else must read the same before and after.
+ * Finds a value that edits change unintentionally. A key or a scalar is a target of an edit if the edit touches its
+ * text and was made through the same aliases. All other keys and scalars must be equal before and after.
  */
 
 import { aliasesOf } from '../tree/alias-copy';
@@ -12,15 +12,15 @@ import { inResult, type Splice, touching } from './splice';
 export interface SideEffect {
   /** The path of the value, such as `pd_servers[1].name`. */
   readonly key: string;
-  /** The value changes because it comes from a YAML anchor. */
+  /** True if the value changes because it comes from a YAML anchor. */
   readonly isShared: boolean;
 }
 
 /** A key or a scalar that no edit touches. */
 interface Untouched {
-  /** Its text, after the untouched keys and the list items above it. It is the same on both sides of a sound edit. */
+  /** The text, prefixed with its untouched parent keys and list indexes. A harmless edit leaves the token unchanged. */
   readonly token: string;
-  /** All keys and list items above it. */
+  /** The full path, with all parent keys and list indexes. */
   readonly path: string;
   readonly isShared: boolean;
 }
@@ -28,7 +28,7 @@ interface Untouched {
 /** TiUP reads nothing below this top-level key. People define anchors there, so only the uses of its values count. */
 const anchorSection = 'custom';
 
-/** Returns the first value that differs between the two files and is not touched by `splices`, which led from one to the other. */
+/** Returns the first value that differs between the files although `splices`, the edits between them, do not touch it. */
 export function sideEffectOf(
   before: ParsedFile,
   after: ParsedFile,
@@ -80,7 +80,7 @@ class Survey {
         this.visit(value, keyPath, isUntouched ? token : above);
       }
     } else if (node?.kind === 'sequence') {
-      // Items that are added or removed as a whole do not count, so the others keep their numbers.
+      // Items that are added or removed as a whole are not counted, so the other items keep their indexes.
       let count = 0;
       for (const item of node.items) {
         const known = this.untouched.length;
@@ -99,7 +99,10 @@ class Survey {
     return !isTouched;
   }
 
-  /** Text added beside a scalar can become a part of it. An alias must overlap the edit, which an `inset` of 1 asks for. */
+  /**
+   * Returns whether an edit targets a place. An adjacent edit counts, because added text can join a scalar. With an
+   * `inset` of 1, as used for aliases, the edit must overlap the place.
+   */
   private isMeant(place: Place, inset = 0): boolean {
     const { from, to } = absolute(place);
     const near = touching(this.splices, from + inset, to - inset);
@@ -109,7 +112,7 @@ class Survey {
   }
 }
 
-/** Names one use of an anchor by the offsets of the aliases that lead to it. The anchor's own place has the empty name. */
+/** Identifies one use of an anchor by the offsets of the aliases that lead to it. Returns '' for the anchor itself. */
 function useOf(block: Block, toOld: (offset: number) => number): string {
   return aliasesOf(block)
     .map((alias) => toOld(absolute(alias).from))

@@ -1,4 +1,4 @@
-/** The edits of one file as a sorted list of replacements, in which equal edits are merged. */
+/** Turns the edits of one file into a sorted list of replacements (splices), in which equal edits are merged. */
 
 import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
@@ -9,13 +9,13 @@ export interface Splice {
   readonly from: number;
   readonly to: number;
   readonly newText: string;
-  /** The blocks of the edits that asked for it. There is one for each use of a YAML anchor that is meant. */
+  /** The blocks of the merged edits. There is one block for each targeted use of a YAML anchor. */
   readonly askedIn: Block[];
 }
 
 /**
- * Returns the replacements in the order of the text. Instances that share an anchor, and the Pods of one set, ask for
- * the same edit, and it is made once.
+ * Returns the replacements in the order of the text. Equal edits are merged. They come from instances that share an
+ * anchor, or from the Pods of one set.
  */
 export function splicesOf(edits: readonly Edit[]): Splice[] {
   const splices = new Map<string, Splice>();
@@ -34,7 +34,7 @@ export function identityOf({ at, newText }: Edit): string {
   return `${at.block.path} ${from} ${to} ${newText}`;
 }
 
-/** Of new lines at one place, the deeper ones come first: they continue the collection that ends there. */
+/** Returns the indentation of inserted lines. At one offset, deeper lines sort first, to extend the collection above. */
 function depthOf({ newText }: Splice): number {
   return newText.includes('\n')
     ? (/^(?:\r?\n)?( *)/.exec(newText)?.[1]?.length ?? 0)
@@ -67,7 +67,7 @@ export function inResult(splices: readonly Splice[]): Splice[] {
   });
 }
 
-/** Returns the replacements that overlap the range `[from, to]` or end where it begins or begin where it ends. */
+/** Returns the replacements that overlap the range `[from, to]` or are adjacent to it. */
 export function touching(splices: readonly Splice[], from: number, to: number): Splice[] {
   const first = countBefore(splices, (splice) => splice.to < from);
   const end = countBefore(splices, (splice) => splice.from <= to);

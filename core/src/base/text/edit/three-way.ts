@@ -1,4 +1,4 @@
-/** Carries the difference between two generated texts into a third that somebody has edited. */
+/** Applies the difference between two generated texts to a copy that the user has edited (a three-way merge). */
 
 import { parseFile } from '../parse';
 import type { Edit, MapNode, Pair, Place, SequenceNode, YamlNode } from '../tree/node';
@@ -9,30 +9,30 @@ import { copyInFlow } from './copy-yaml';
 import { appendYaml, applyEdits, lineBreakOf, removePair } from './edit';
 
 export interface ThreeTexts {
-  /** What was generated, with the user's edits. */
+  /** The generated text with the user's edits. */
   readonly edited: string;
-  /** What the generator writes without the news, and with them. */
+  /** The generator's output before and after the change to its input. */
   readonly before: string;
   readonly after: string;
 }
 
-/** What only the format of the file knows. `path` has the keys above, joined by dots. */
+/** The merge rules that depend on the file's format. `path` is the parent keys, joined by dots. */
 export interface MergeRules {
-  /** The names of a list's item. Two items are the same if they share one. */
+  /** Returns the names of a list item. Two items are the same if they share a name. */
   readonly namesOf: (item: MapNode, path: string) => readonly string[];
-  /** The pair of the edited map that stands for a key, in whatever spelling. */
+  /** Returns the pair of the edited map that corresponds to a key, in any of the key's spellings. */
   readonly pairOf: (map: MapNode, key: string, path: string) => Pair | undefined;
 }
 
 export interface Merged {
   readonly text: string;
-  /** New values that were not written, because the user has an own one. Lines count from 1, in the edited text. */
+  /** New values that were not written because the user has set another value. Lines count from 1, in the edited text. */
   readonly kept: readonly { readonly key: string; readonly value: string; readonly line: number }[];
 }
 
 /**
- * Adds new keys and items, and replaces or removes the values that the user has left as they were. Everything else
- * stays byte for byte. No item of a list is removed. Undefined if the edited text is not a map in valid YAML.
+ * Adds new keys and items, and replaces or removes the values that the user has not changed. All other bytes are
+ * preserved, and no list item is removed. Returns undefined if the edited text is not a map in valid YAML.
  */
 export function mergeThreeWay(texts: ThreeTexts, rules: MergeRules): Merged | undefined {
   const { documents, problems } = parseFile('edited.yaml', texts.edited);
@@ -56,7 +56,7 @@ function rootOf(text: string): MapNode | undefined {
   return asMap(parseFile('merged.yaml', text).documents[0]?.root);
 }
 
-/** One walk over the three trees. */
+/** Walks the three trees once and collects the edits. */
 class Merge {
   readonly edits: Edit[] = [];
   readonly removals: Edit[] = [];
@@ -122,13 +122,13 @@ class Merge {
     for (const item of mapsOf(after)) {
       const [own, was] = [inEdited(item), inBefore(item)];
       if (own !== undefined) this.maps(own, was, item, path);
-      // One that was there before has been deleted by the user.
+      // An item that was generated before is missing because the user deleted it, so do not add it again.
       else if (was === undefined) added.push(edited.flow ? [copyInFlow(item)] : this.linesOf(item));
     }
     this.edits.push(...appendYaml(edited, added));
   }
 
-  /** A comment behind the old value stays. */
+  /** Replaces the user's pair with the generated pair. A trailing comment is preserved. */
   private replace(map: MapNode, own: Pair, pair: Pair): void {
     const { edited, after } = this.texts;
     const { from, to } = absolute(own);
@@ -138,7 +138,7 @@ class Merge {
     this.edits.push({ at, newText: map.flow ? flowPair(pair) : lines.join(lineBreak) });
   }
 
-  /** The new lines of a pair or an item, with the comment behind the last one. */
+  /** Returns the generated lines of a pair or an item, including a trailing comment. */
   private linesOf(place: Place): string[] {
     const { after } = this.texts;
     const { from, to } = absolute(place);
@@ -146,7 +146,7 @@ class Merge {
   }
 }
 
-/** Without the indentation of the first. */
+/** Returns the lines of a range, with the indentation of the first line removed from all lines. */
 function linesAt(text: string, from: number, to: number): string[] {
   const column = from - lineStart(text, from);
   const lines = text.slice(from, to).trimEnd().split('\n');
@@ -166,7 +166,7 @@ function isEqual(one: YamlNode | undefined, other: YamlNode | undefined): boolea
   return contentOf(one) === contentOf(other);
 }
 
-/** Quotes and the order of keys do not count. */
+/** Returns a canonical text of a node, which ignores quotes and the order of keys. */
 function contentOf(node: YamlNode | undefined): string {
   if (node?.kind === 'scalar') return JSON.stringify(node.text);
   if (node?.kind === 'sequence') return `[${node.items.map(contentOf).join()}]`;

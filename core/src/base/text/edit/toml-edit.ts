@@ -1,4 +1,4 @@
-/** Changes to TOML that stands inside a YAML scalar. */
+/** Builds edits of TOML that is embedded in a YAML scalar. That scalar is called the host. */
 
 import { parseTomlText } from '../toml/toml';
 import type { Edit, MapNode, Pair, ScalarNode } from '../tree/node';
@@ -7,7 +7,7 @@ import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
 import { editsOverlap, lineBreakOf, replaceScalar } from './edit';
 import type { EditValue } from './render';
 
-/** A change of a TOML text, in its own offsets. */
+/** A replacement, with offsets in the TOML text. */
 interface Change {
   readonly from: number;
   readonly to: number;
@@ -15,9 +15,9 @@ interface Change {
 }
 
 /**
- * Sets the key at a path (`['flash', 'service_addr']`) of the TOML in a scalar, in whatever spelling it stands
- * there; else adds it to its table, which is made where it is missing. A literal block is changed at the
- * place; a scalar of another style is written anew. Nothing for what TOML cannot say.
+ * Sets the TOML key at a path such as `['flash', 'service_addr']`, whether it is dotted or nested. A missing key or
+ * table is added. A literal block is edited in place, and a scalar of another style is rewritten. Returns no edits
+ * for a value that TOML cannot express.
  */
 export function setTomlValue(host: ScalarNode, path: readonly string[], value: EditValue): readonly Edit[] {
   const { text } = host;
@@ -30,12 +30,12 @@ export function setTomlValue(host: ScalarNode, path: readonly string[], value: E
     return added === undefined ? [] : inHost(host, added);
   }
   const { from, to } = found.pair.value;
-  // A table is no value that could be replaced on its line.
+  // A table spans several lines, so it cannot be replaced like a value.
   const isTable = found.pair.value.kind === 'map' && !found.pair.value.flow;
   return isTable ? [] : inHost(host, { from, to, newText: written });
 }
 
-/** Removes the key at a path with its line; in an inline table with its comma. */
+/** Removes the key at a path with its line, or with its comma in an inline table. */
 export function removeTomlKey(host: ScalarNode, path: readonly string[]): readonly Edit[] {
   const { text } = host;
   const found = findPair(parseTomlText(text).root, path);
@@ -53,15 +53,15 @@ export function removeTomlKey(host: ScalarNode, path: readonly string[]): readon
   }
   const from = lineStart(text, pair.from);
   const end = lineEnd(text, pair.to);
-  // The last line goes with the line break before it: the one behind it belongs to the host.
+  // Remove the last line with the line break before it, because the final line break belongs to the YAML scalar.
   const isLast = end + 1 >= text.length;
   const change = isLast ? { from: Math.max(0, from - 1), to: end } : { from, to: end + 1 };
   return inHost(host, { ...change, newText: '' });
 }
 
 /**
- * Gives a value another path. The line stays where only the name changes; else the value goes to its table. No dotted key comes
- * into being where there was none: TiDB Operator v1 cannot read them.
+ * Moves a value to another path. If only the name changes, the key is renamed in place. Otherwise the value moves to
+ * its new table. A plain key never becomes a dotted key, because TiDB Operator v1 cannot read dotted keys.
  */
 export function renameTomlKey(
   host: ScalarNode,
@@ -92,8 +92,8 @@ export function renameTomlKey(
 }
 
 /**
- * Returns a TOML text without the keys at or below the dotted name `table`, and with a new table of these values at its end.
- * Returns undefined if that is no valid TOML, as when the old table stands inside an inline one.
+ * Returns a TOML text in which the dotted name `table` is replaced by a new table of these values, at the end.
+ * Returns undefined if the result is not valid TOML, as when the old table is inside an inline table.
  */
 export function withTomlTable(
   text: string,
@@ -122,7 +122,7 @@ interface Found {
   readonly map: MapNode;
 }
 
-/** The pair at a path; its keys may be dotted or nested, in tables or inline. */
+/** Returns the pair at a path. The keys may be dotted or nested, in tables or in inline tables. */
 function findPair(map: MapNode, path: readonly string[]): Found | undefined {
   for (const pair of map.pairs) {
     const name = pair.key.text;
@@ -135,7 +135,7 @@ function findPair(map: MapNode, path: readonly string[]): Found | undefined {
   return undefined;
 }
 
-/** How many parts of a path a dotted name stands for; none where it differs. */
+/** Returns how many leading parts of a path a dotted name matches, or 0 if it does not match. */
 function nameLength(name: string, path: readonly string[]): number {
   for (let length = 1; length <= path.length; length++) {
     if (path.slice(0, length).join('.') === name) return length;
@@ -143,7 +143,7 @@ function nameLength(name: string, path: readonly string[]): number {
   return 0;
 }
 
-/** A place for a new key: in the table or inline table that is there, else at the top or in a new table. */
+/** Returns the change that adds a key: to its existing table, or else at the top level or in a new table. */
 function insertion(
   text: string,
   root: MapNode,
@@ -167,7 +167,7 @@ function insertion(
   const last = heads.at(-1);
   const [first = ''] = path;
   if (path.length === 1 || heads.some(({ key }) => key.text.startsWith(`${first}.`))) {
-    // A key outside tables must stand above all of them.
+    // A top-level key must come before all tables.
     const line = `${path.map(bareKey).join('.')} = ${written}`;
     if (last !== undefined) return below(text, last.to, line, last.from);
     return { from: 0, to: 0, newText: text === '' ? line : `${line}\n` };
@@ -182,7 +182,7 @@ function isTable(value: Pair['value']): boolean {
   return (value?.kind === 'map' || value?.kind === 'sequence') && !value.flow;
 }
 
-/** A line below the one where `to` lies, indented like the one where `like` lies. */
+/** Returns a change that inserts `line` below the line of offset `to`, indented like the line of offset `like`. */
 function below(text: string, to: number, line: string, like: number): Change {
   const at = lineEnd(text, to);
   const from = lineStart(text, like);
@@ -193,10 +193,10 @@ function bareKey(name: string): string {
   return /^[A-Za-z0-9_-]+$/.test(name) ? name : JSON.stringify(name);
 }
 
-/** A value as TOML on one line; TOML has no null. */
+/** Returns a value as one line of TOML, or undefined if TOML cannot express it, as with null. */
 function tomlText(value: EditValue): string | undefined {
   if (value === null) return undefined;
-  // JSON leaves the character 127 alone, TOML forbids it.
+  // JSON does not escape character 127, but TOML forbids it.
   if (typeof value === 'string') return JSON.stringify(value).replaceAll('\u007f', '\\u007f');
   if (typeof value !== 'object')
     return Number.isFinite(value) || typeof value === 'boolean' ? String(value) : undefined;
@@ -210,8 +210,8 @@ function tomlText(value: EditValue): string | undefined {
 }
 
 /**
- * The edit of the file: at the place in a literal block, else the whole scalar anew. None where the text would
- * be worse TOML than before: a key that is a table elsewhere.
+ * Converts a change of the TOML to an edit of the file. A literal block is edited in place, and another scalar is
+ * rewritten. Returns no edits if the change adds a TOML error, such as a key that is also a table.
  */
 function inHost(host: ScalarNode, { from, to, newText }: Change): readonly Edit[] {
   const text = host.text.slice(0, from) + newText + host.text.slice(to);
@@ -226,7 +226,7 @@ function inHost(host: ScalarNode, { from, to, newText }: Change): readonly Edit[
   return [{ at: { block, from: start, to: Math.max(start, offsets[to] ?? host.to) }, newText: indented }];
 }
 
-/** How far a literal block is indented: the column at which its first character of a line stands. */
+/** Returns the indentation that the YAML file adds to each line of a literal block. */
 function contentIndent(host: ScalarNode, offsets: readonly number[]): number {
   const { text } = host.block;
   const first = host.text.search(/\S/);

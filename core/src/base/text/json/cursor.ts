@@ -1,12 +1,12 @@
 /**
- * Walks through JSON without making a tree of it, so that a dump of some gigabytes costs one pass and little memory. The
- * first fault stops it for good: from then on there is nothing more to read, and nothing is thrown.
+ * Reads JSON as a stream without building a tree, so that a dump of several gigabytes takes one pass and little
+ * memory. The cursor never throws. After the first fault it stops and returns no more values.
  */
 
 import { parseJsonValue } from './value';
 
 export interface JsonFault {
-  /** `cut`: the text ends inside a value; `stray`: something that JSON does not have; `deep`: nested beyond sense. */
+  /** `cut`: the text ends inside a value. `stray`: the text is not JSON. `deep`: the nesting exceeds the limit. */
   readonly kind: 'cut' | 'stray' | 'deep';
   readonly from: number;
   readonly to: number;
@@ -24,30 +24,27 @@ const openBrace = 123;
 const closeBrace = 125;
 const minus = 45;
 
-/** Far deeper than any dump; the readers recurse. */
+/** The nesting limit, needed because the readers recurse. No real dump comes near it. */
 const deepest = 200;
 
 const words = ['true', 'false', 'null'];
 const longestWord = 5;
 
-/** Numbers of so many digits are exact. */
+/** The most digits that a JavaScript number always holds exactly. */
 const exactDigits = 15;
 
 export class JsonCursor {
-  /** What stopped it. */
+  /** The fault that stopped the cursor, if any. */
   fault: JsonFault | undefined;
-  /** Where the last key, string, number or word stood, its quotes included. */
+  /** The range of the last key, string, number or word that was read, including quotes. */
   from = 0;
   to = 0;
   private depth = 0;
-  /** Nothing was read yet in the innermost collection. */
+  /** True until the first entry of the innermost collection is read. */
   private first = false;
   private readonly names: string[] = [];
 
-  /**
-   * `text` is read from `at` on, then what `more` gives. Offsets are those of the whole text, of which `before` units
-   * stand before `text`.
-   */
+  /** Reads `text` from `at`, and then the pieces of `more`. `before` is the offset of `text` in the whole text. */
   constructor(
     private text: string,
     private at = 0,
@@ -55,12 +52,12 @@ export class JsonCursor {
     private before = 0,
   ) {}
 
-  /** Behind what was read. */
+  /** The offset of the next unread character in the whole text. */
   get offset(): number {
     return this.before + this.at;
   }
 
-  /** What comes next, which is not read by asking. */
+  /** Returns the kind of the next value without consuming it, or undefined after a fault. */
   kind(): JsonKind | undefined {
     const code = this.peek();
     if (this.fault !== undefined) return undefined;
@@ -74,7 +71,7 @@ export class JsonCursor {
     return undefined;
   }
 
-  /** Steps into an object or an array. To be followed by `key` or `item` until they say that it is over. */
+  /** Enters an object or an array. The caller must then call `key` or `item` until the collection ends. */
   enter(): void {
     this.at++;
     this.depth++;
@@ -82,7 +79,7 @@ export class JsonCursor {
     if (this.depth > deepest) this.stop('deep');
   }
 
-  /** The next key of the object, behind its colon; undefined behind the last one. */
+  /** Reads the next key of the object and its colon. Returns undefined at the end of the object. */
   key(): string | undefined {
     if (!this.next(closeBrace)) return undefined;
     if (this.peek() !== quote) {
@@ -99,12 +96,12 @@ export class JsonCursor {
     return key;
   }
 
-  /** Whether the array goes on with another item, which is to be read then. */
+  /** Returns whether the array has another item. The caller must then read or skip that item. */
   item(): boolean {
     return this.next(closeBracket);
   }
 
-  /** The string that comes next, decoded. */
+  /** Reads and decodes the next string. */
   string(): string {
     this.skipString();
     if (this.fault !== undefined) return '';
@@ -112,7 +109,7 @@ export class JsonCursor {
     return this.unescaped(inner);
   }
 
-  /** The number that comes next. */
+  /** Reads the next number. */
   number(): number {
     this.skipPlain();
     if (this.fault !== undefined) return Number.NaN;
@@ -128,13 +125,13 @@ export class JsonCursor {
     return value;
   }
 
-  /** A number or a word as it is written. */
+  /** Reads the next number, `true`, `false` or `null`, and returns its source text. */
   plain(): string {
     this.skipPlain();
     return this.fault === undefined ? this.text.slice(this.from - this.before, this.at) : '';
   }
 
-  /** Passes over whatever comes next. */
+  /** Skips the next value. */
   skip(): void {
     switch (this.kind()) {
       case 'object':
@@ -157,17 +154,17 @@ export class JsonCursor {
     }
   }
 
-  /** Whether nothing but space is left. */
+  /** Returns whether only white space is left. */
   atEnd(): boolean {
     return this.peek() === -1;
   }
 
-  /** What comes next should not stand there. */
+  /** Stops the cursor with a `stray` fault at the current position. */
   refuse(): void {
     this.stop('stray');
   }
 
-  /** A key. The same few come again and again: each is made once. */
+  /** Reads a key. Keys are interned in a small hash table, because a dump repeats the same few keys. */
   private name(): string {
     this.skipString();
     const from = this.from - this.before + 1;
@@ -183,7 +180,7 @@ export class JsonCursor {
     return name;
   }
 
-  /** The text of the string that was read last; one that JSON does not have is a fault. */
+  /** Decodes the content of the string that was just read. Stops the cursor if the string is not valid JSON. */
   private unescaped(inner: string): string {
     if (!inner.includes('\\') && !holdsControl(inner)) return inner;
     const text = parseJsonValue(`"${inner}"`);
@@ -223,7 +220,7 @@ export class JsonCursor {
       const code = this.text.charCodeAt(at);
       if (code === quote) break;
       if (code === backslash) at++;
-      // Not a number: the end of the text at hand.
+      // `code` is NaN at the end of the buffered text.
       if (code >= 0) at++;
       else {
         const kept = this.at;
@@ -275,7 +272,7 @@ export class JsonCursor {
     this.at = at;
   }
 
-  /** The next character that is no space, or -1 at the end. */
+  /** Skips white space and returns the code of the next character, or -1 at the end. */
   private peek(): number {
     for (;;) {
       const code = this.text.charCodeAt(this.at);
@@ -286,7 +283,7 @@ export class JsonCursor {
     }
   }
 
-  /** Takes another piece, and gives up the text before `kept`. At the end it is false, and the text is only cut. */
+  /** Drops the buffered text before `kept` and appends the next piece. Returns false if there is no next piece. */
   private grow(kept: number): boolean {
     const next = this.more?.next().value;
     this.text = this.text.slice(kept) + (next ?? '');
@@ -307,13 +304,13 @@ function isDigit(code: number): boolean {
   return code >= 48 && code <= 57;
 }
 
-/** Letters and the signs of numbers: what a number or a word is made of, beside digits. */
+/** Returns whether a character other than a digit can be part of a number or a word. */
 function isOfPlain(code: number): boolean {
   const isLetter = (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || code === 95;
   return isLetter || code === minus || code === 43 || code === 46;
 }
 
-/** A line break, as a terminal leaves it in a long string that is copied from it, or another control character. */
+/** Returns whether a string has a control character, such as a line break that was copied from a terminal. */
 function holdsControl(inner: string): boolean {
   for (let at = 0; at < inner.length; at++) if (inner.charCodeAt(at) < 32) return true;
   return false;

@@ -1,6 +1,6 @@
 /**
- * JSON to the same tree as YAML's. Strict as Go's decoder, which reads what `pd-ctl` is given, but after each slip
- * (a comment, a trailing comma, single quotes, a bare key) it says so and goes on as if it were mended.
+ * Parses JSON into the same tree as YAML. The parser is as strict as Go's decoder, which `pd-ctl` uses. It reports
+ * each mistake, such as a comment, a trailing comma, single quotes or a bare key, and then continues.
  */
 import type { JsonReason } from '../../messages/json';
 import { limits } from '../tree/limits';
@@ -18,7 +18,7 @@ import type {
 } from '../tree/node';
 import { quotable } from '../tree/quotable';
 
-/** Parses a JSON file; never throws. Everything is one block: an edit reads it all again. */
+/** Parses a JSON file and never throws. The file is one block, so an edit parses all of it again. */
 export function parseJson(whole: Block): ParsedFile {
   const { root, problems } = new JsonReader(whole).read();
   const place = { block: whole, from: 0, to: whole.text.length };
@@ -118,7 +118,7 @@ class JsonReader {
     return { kind: 'sequence', flow: true, items, ...this.place(from, this.at) };
   }
 
-  /** What stands between brackets, comma by comma; every turn takes at least one character. */
+  /** Reads the comma-separated members of a collection. Each iteration consumes at least one character. */
   private members(from: number, closer: '}' | ']', member: () => boolean): void {
     let comma: number | undefined;
     let before = false;
@@ -190,16 +190,16 @@ class JsonReader {
     return { kind: 'scalar', style: 'double', text, ...this.place(from, this.at) };
   }
 
-  /** A tab, mostly, that was pasted: JSON wants it written as an escape. */
+  /** Reports a control character in a string, usually a pasted tab. JSON requires an escape. */
   private control(letter: string): void {
     const at = this.place(this.at - 1, this.at);
     this.report('control', at.from, at.to, { at, newText: JSON.stringify(letter).slice(1, -1) });
   }
 
-  /** What stands behind a backslash. */
+  /** Reads the escape sequence after a backslash and returns its character. */
   private escape(quote: '"' | "'"): string {
     const letter = this.text[this.at];
-    // A text that ends here lacks its closing quote, which is told once.
+    // The caller reports the missing closing quote.
     if (letter === undefined) return '';
     const code = /^u([\da-fA-F]{4})/.exec(this.text.slice(this.at, this.at + 5))?.[1];
     if (code !== undefined) {
@@ -217,7 +217,7 @@ class JsonReader {
     return number.exec(this.text)?.[0] === word;
   }
 
-  /** Steps over white space, and over comments, which JSON has not. */
+  /** Skips white space and comments. Reports each comment, because JSON has no comments. */
   private skip(): void {
     for (;;) {
       while (this.at < this.text.length && ' \t\r\n'.includes(this.text[this.at] ?? '')) this.at++;
@@ -243,7 +243,7 @@ class JsonReader {
     return from + Math.max(1, bareWord.exec(this.text)?.[0].length ?? 1);
   }
 
-  /** The end of what stands before `from`, without the white space. */
+  /** Returns the offset after the last character before `from` that is not white space. */
   private lastSolid(from: number): number {
     return this.text.slice(0, from).trimEnd().length;
   }

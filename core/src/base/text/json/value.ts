@@ -16,7 +16,7 @@ export function parseJsonValue(text: string): Json | undefined {
   }
 }
 
-/** No configuration is nested deeper than this. */
+/** The nesting limit. Deeper values become null. */
 const depthMax = 64;
 
 /** Returns a node as a decoder reads it where it expects no particular type. Keys become text. */
@@ -66,12 +66,12 @@ export function fieldOf(value: Json | undefined, key: string): Json | undefined 
   return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-/** Returns the value that the keys lead to, one below the other. */
+/** Returns the value at a path of keys. */
 export function valueAt(root: Json | undefined, path: readonly string[]): Json | undefined {
   return path.reduce(fieldOf, root);
 }
 
-/** Returns a list that holds only strings, and undefined for any other value. */
+/** Returns the value if it is a list of strings, and undefined otherwise. */
 export function stringList(value: Json | undefined): readonly string[] | undefined {
   return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : undefined;
 }

@@ -1,7 +1,7 @@
-/** Tells the faults of TOML apart by the messages of the parser. */
+/** Classifies TOML errors by the parser's messages. */
 import type { TomlFault } from '../../messages/toml';
 
-/** The parser has no codes, only sentences: how those begin. */
+/** The start of each error message of the parser, which has no error codes. */
 const sentences: readonly (readonly [string, TomlFault])[] = [
   ['Unterminated string', 'open-string'],
   ['Unterminated table-key', 'open-table-name'],

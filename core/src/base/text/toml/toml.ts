@@ -7,9 +7,9 @@ import { tooDeepAt } from '../yaml/depth';
 import { lineEnd, lineStart } from '../yaml/lexical';
 import { tomlFaultOf } from './faults';
 
-/** A TOML text as the same tree as YAML's, with places in the block that holds it. */
+/** A TOML text, parsed into the same tree as YAML. Its places are in the block that contains the text. */
 export interface ParsedToml {
-  /** A table `[a.b]` is one pair with the key `a.b`; readers take dotted and nested keys alike. */
+  /** A table `[a.b]` is one pair with the key `a.b`. Readers treat dotted and nested keys alike. */
   readonly root: MapNode;
   readonly problems: readonly TomlProblem[];
 }
@@ -19,15 +19,15 @@ export interface TomlProblem {
   readonly fault: TomlFault;
 }
 
-/** Faulty lines that are left out one by one before the rest is given up. */
+/** The most faulty lines that are skipped before the parser gives up. */
 const repairsMax = 8;
 
-/** Parses TOML that stands inside a YAML scalar of any style. Never throws: a faulty line is left out. */
+/** Parses the TOML inside a YAML scalar of any style. Never throws: a faulty line is reported and skipped. */
 export function parseToml(scalar: ScalarNode): ParsedToml {
   return parse(scalar, scalarOffsets(scalar));
 }
 
-/** Parses a TOML text by itself: its places are offsets in the text. */
+/** Parses a standalone TOML text. The places are offsets in that text. */
 export function parseTomlText(text: string): ParsedToml {
   const block = { path: '', text, start: 0 };
   const scalar: ScalarNode = { kind: 'scalar', block, from: 0, to: text.length, style: 'literal', text };
@@ -60,7 +60,7 @@ function parse(scalar: ScalarNode, offsets: ScalarOffsets | undefined): ParsedTo
       if (!(error instanceof ParseError)) throw error;
       const faulty = faultyLine(text, error.index);
       if (faulty === undefined) {
-        // Only blanks are left, and TOML has none but spaces and tabs.
+        // Only white space is left, but TOML allows only spaces and tabs as white space.
         const at = Math.min(error.index, text.length);
         const isTold = problems.length > 0;
         if (!isTold)
@@ -81,8 +81,8 @@ interface Line {
 }
 
 /**
- * The line to leave out: the parser stumbles at the place that it tells, but what it stumbles over may be the line
- * before, which has no value yet, or the one where something was opened. The one without which it comes furthest.
+ * Returns the line to skip after an error at `index`. The cause may be that line, the previous line (a missing
+ * value), or a line with an unclosed bracket or quote. Chooses the line whose removal lets the parser get furthest.
  */
 function faultyLine(text: string, index: number): Line | undefined {
   const here = lineAt(text, Math.min(index, text.length));
@@ -98,7 +98,7 @@ function faultyLine(text: string, index: number): Line | undefined {
   return best?.line;
 }
 
-/** How far the parser comes: to the next fault, or to the end. */
+/** Returns the offset of the first parse error, or infinity if there is none. */
 function reachOf(text: string): number {
   try {
     parseTOML(text, { tomlVersion: '1.0' });
@@ -109,7 +109,7 @@ function reachOf(text: string): number {
   }
 }
 
-/** Blank, so that what stands behind it keeps its place. */
+/** Replaces a line with spaces, so that later offsets do not shift. */
 function withoutLine(text: string, { from, to }: Line): string {
   return text.slice(0, from) + ' '.repeat(to - from) + text.slice(to);
 }
@@ -119,7 +119,7 @@ function lineAt(text: string, at: number): Line {
   return { from, to: lineEnd(text, from) };
 }
 
-/** The next line upwards that says something; a comment does not. */
+/** Returns the nearest earlier line that is neither empty nor a comment. */
 function lineBefore(text: string, { from }: Line): Line | undefined {
   for (let end = from; ; ) {
     const stated = text.slice(0, end).trimEnd().length;
@@ -130,7 +130,7 @@ function lineBefore(text: string, { from }: Line): Line | undefined {
   }
 }
 
-/** The next line upwards whose value begins something that the line does not end. */
+/** Returns the nearest earlier line whose value has an unclosed bracket or triple quote. */
 function openedBefore(text: string, { from }: Line): Line | undefined {
   for (let line = lineBefore(text, { from, to: from }); line !== undefined; line = lineBefore(text, line)) {
     const value = /=(.*)$/.exec(text.slice(line.from, line.to))?.[1];
@@ -180,7 +180,7 @@ class Converter {
     return { ...place(at), kind: 'map', flow: false, pairs };
   }
 
-  /** `[a.b]` below `[[a]]` belongs to the last item of `a`. */
+  /** Adds a table to its parent. `[a.b]` below `[[a]]` belongs to the last item of `a`. */
   private addTable(entry: AST.TOMLTable, tables: Map<string, Pair[]>, lists: Map<string, YamlNode[]>): void {
     const { resolvedKey: path } = entry;
     const isItem = entry.kind === 'array';
@@ -225,7 +225,7 @@ class Converter {
     }
   }
 
-  /** The text of a key, without the parts that name the tables around it. */
+  /** Converts a key to a scalar, without its first `skipped` parts, which name the enclosing tables. */
   private key(node: AST.TOMLKey, skipped = 0): ScalarNode {
     const keys = node.keys.slice(skipped);
     const text = keys.map((part) => (part.type === 'TOMLBare' ? part.name : part.value)).join('.');
@@ -241,14 +241,14 @@ function pathOf(parts: readonly (string | number)[]): string {
   return parts.join('\0');
 }
 
-/** Strings keep a quoted style, so that readers can tell `"3"` from `3`. */
+/** Returns the text and style of a value. Strings keep a quoted style, so that `"3"` differs from `3`. */
 function textOf(node: AST.TOMLValue): { readonly text: string; readonly style: ScalarNode['style'] } {
   switch (node.kind) {
     case 'string':
       return { text: node.value, style: node.style === 'basic' ? 'double' : 'single' };
     case 'integer':
     case 'float':
-      // The parser leaves the digits of a lone zero out.
+      // The parser returns an empty string for a lone zero.
       return { text: node.number === '' ? '0' : node.number, style: 'plain' };
     case 'boolean':
       return { text: String(node.value), style: 'plain' };

@@ -21,7 +21,7 @@ class AliasedBlock implements Block {
   }
 }
 
-/** Returns the alias with a copy of `anchored` as its target. Both must stand in the same block. */
+/** Returns the alias with a copy of `anchored` as its target. Both must be in the same block. */
 export function aliasTo(alias: Omit<AliasNode, 'target'>, anchored: YamlNode | undefined): AliasNode {
   const node: Omit<AliasNode, 'target'> & { target: YamlNode | undefined } = { ...alias, target: undefined };
   node.target = anchored && copyInto(new AliasedBlock(node), anchored);

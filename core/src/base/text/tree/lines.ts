@@ -1,6 +1,6 @@
 import type { LongText } from './long-text';
 
-/** A position as the Language Server Protocol has it: from 0, characters in UTF-16 units. */
+/** A position as in the Language Server Protocol: zero-based, with characters in UTF-16 units. */
 export interface Position {
   readonly line: number;
   readonly character: number;
@@ -11,19 +11,23 @@ export interface Range {
   readonly end: Position;
 }
 
-/** Line starts of a text, for offsets to positions and back. `\r\n`, `\n` and a lone `\r` end a line. */
+/**
+ * Converts between offsets and positions in a text. `\r
+ * `, `
+ * ` and a lone `\r` each end a line.
+ */
 export class LineIndex {
   private found: readonly number[] | undefined;
-  /** The line that was asked for last: the next question is mostly about it, or about one soon after. */
+  /** The line of the last lookup. The next lookup is usually on that line or shortly after it. */
   private last = 0;
 
-  /** `whole`: the text to its end, where `text` is only its beginning. */
+  /** `whole` is the full text if `text` is only its beginning. */
   constructor(
     private readonly text: string,
     private readonly whole?: LongText,
   ) {}
 
-  /** Looked for when somebody asks: of most files nobody does. */
+  /** The offset of each line's start. It is computed lazily, because most files never need it. */
   private get starts(): readonly number[] {
     this.found ??= lineStarts(this.text);
     return this.found;
@@ -33,7 +37,7 @@ export class LineIndex {
     return this.starts.length;
   }
 
-  /** Offsets beyond the text are clipped to its end. */
+  /** Returns the position of an offset. An offset beyond the text is clamped to the end. */
   position(offset: number): Position {
     if (this.whole !== undefined && offset > this.text.length) return positionIn(this.whole, offset);
     const at = Math.max(0, Math.min(offset, this.text.length));
@@ -56,7 +60,7 @@ export class LineIndex {
     return low;
   }
 
-  /** The offset of a position; lines and characters beyond the text are clipped. */
+  /** Returns the offset of a position. Lines and characters beyond the text are clamped. */
   offset(position: Position): number {
     const start = this.starts[position.line];
     if (start === undefined) return this.text.length;
@@ -69,7 +73,7 @@ export class LineIndex {
   }
 }
 
-/** Counted from the start of a long text, for the few of its places that are told. */
+/** Returns the position of an offset by scanning a long text from its start. Few such positions are needed. */
 function positionIn(text: LongText, offset: number): Position {
   const pieces = text.from(0);
   let [line, lineStart, before] = [0, 0, 0];
@@ -85,12 +89,12 @@ function positionIn(text: LongText, offset: number): Position {
   return { line, character: Math.min(offset, before) - lineStart };
 }
 
-/** So many lines behind the last one are looked at before all of them are. */
+/** How many lines after the last lookup are searched before the rest of the text. */
 const nearLines = 4;
 
 function lineStarts(text: string): readonly number[] {
   const starts = [0];
-  // A lone `\r` is rare enough to make a text of lines that end in `\n` for it alone.
+  // A lone `\r` is rare, so the text is copied only if it contains `\r`.
   const lines = text.includes('\r') ? text.replace(/\r(?!\n)/g, '\n') : text;
   for (let at = lines.indexOf('\n'); at >= 0; at = lines.indexOf('\n', at + 1)) starts.push(at + 1);
   return starts;

@@ -1,10 +1,10 @@
-/** A text that may be longer than any string: whoever has it gives it piece by piece, as often as it is asked for. */
+/** A text that may be too long for one string. It can be read in pieces any number of times. */
 export interface LongText {
-  /** The text from an offset on, in UTF-16 units, to its end. Pieces have any length but 0. */
+  /** Returns the text from an offset (in UTF-16 units) to the end, as non-empty pieces. */
   readonly from: (offset: number) => Iterator<string, undefined>;
 }
 
-/** A text that is at hand as a whole. */
+/** Wraps a string as a `LongText`. */
 export function wholeText(text: string): LongText {
   return {
     *from(offset) {

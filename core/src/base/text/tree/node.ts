@@ -1,11 +1,11 @@
 /**
- * The tree that all readers see. Positions are offsets into the text of a block, so that an edit in one
- * block shifts nothing in the others; `absolute` in `place.ts` is the only way to an offset in the file.
+ * Defines the syntax tree that all file readers use. Positions are offsets within a block, so an edit in one block
+ * shifts no position in the others. `absolute` in `place.ts` is the only way to get an offset in the file.
  */
 
 import type { LongText } from './long-text';
 
-/** A piece of a file that is parsed on its own. `start` is kept up to date by the document that owns it. */
+/** A piece of a file that is parsed on its own. `start` is its offset in the file, which each new parse updates. */
 export interface Block {
   readonly path: string;
   readonly text: string;
@@ -30,33 +30,33 @@ export interface Edit {
 export type ScalarStyle = 'plain' | 'single' | 'double' | 'literal' | 'folded';
 
 /**
- * A scalar as text: what it means (number, boolean, null) is for the reader's scalar profile to say
- * (`scalar.ts`), since TiUP, Kubernetes and YAML 1.2 differ.
+ * A scalar, kept as text. TiUP, Kubernetes and YAML 1.2 disagree on what is a number, a boolean or null, so each
+ * reader decides that with a scalar profile (`scalar.ts`).
  */
 export interface ScalarNode extends Place {
   readonly kind: 'scalar';
   readonly style: ScalarStyle;
   /** The decoded text: quotes, escapes and folding resolved. */
   readonly text: string;
-  /** Holds a template expression (`{{ }}`, `${NAME}`): what the value will be is not known. */
+  /** True if the scalar contains a template expression (`{{ }}`, `${NAME}`), so its value is unknown. */
   readonly template?: true;
   readonly tag?: string;
   readonly anchor?: string;
 }
 
-/** From the key to the end of the value, or behind the colon where there is none. */
+/** A key with its value. The range ends after the value, or after the colon if there is no value. */
 export interface Pair extends Place {
   readonly key: ScalarNode;
-  /** Absent when nothing stands behind the colon. */
+  /** Undefined if nothing follows the colon. */
   readonly value: YamlNode | undefined;
 }
 
 export interface MapNode extends Place {
   readonly kind: 'map';
   readonly flow: boolean;
-  /** As written: `<<` pairs are kept; `entries` in `walk.ts` applies them. */
+  /** The pairs as written, including `<<` pairs. `entries` in `walk.ts` resolves the merges. */
   readonly pairs: readonly Pair[];
-  /** There are such pairs: known from the start, as it is asked of every map at every look. */
+  /** True if the map has a `<<` pair. It is precomputed, because every lookup needs it. */
   readonly merges?: true;
   readonly tag?: string;
   readonly anchor?: string;
@@ -65,7 +65,7 @@ export interface MapNode extends Place {
 export interface SequenceNode extends Place {
   readonly kind: 'sequence';
   readonly flow: boolean;
-  /** A place holder for `- ` with nothing behind it is an empty plain scalar. */
+  /** An empty item (a lone `-`) is an empty plain scalar. */
   readonly items: readonly YamlNode[];
   readonly tag?: string;
   readonly anchor?: string;
@@ -74,20 +74,20 @@ export interface SequenceNode extends Place {
 export interface AliasNode extends Place {
   readonly kind: 'alias';
   readonly name: string;
-  /** Absent when no anchor of that name stands before, or its expansion would exceed all bounds. */
+  /** Undefined if no anchor of that name comes earlier, or if the expansion would exceed the limit. */
   readonly target: YamlNode | undefined;
 }
 
 export type YamlNode = ScalarNode | MapNode | SequenceNode | AliasNode;
 
-/** What is wrong with the text itself; readers and rules add the rest. */
+/** An error in the syntax of a file. Readers and rules report errors in its content. */
 export interface SyntaxProblem {
   readonly code: SyntaxCode;
   readonly at: Place;
   readonly related?: Place;
-  /** Fills the message; `reason` tells the kinds of `yaml/syntax`, `json/syntax` and `yaml/binary` apart. */
+  /** The arguments of the message. `reason` distinguishes the kinds of `yaml/syntax`, `json/syntax` and `yaml/binary`. */
   readonly args: Readonly<Record<string, string | number>>;
-  /** The change with which the text was read, where it is likely what was meant. */
+  /** The edits that the parser applied to continue. Present only if they are likely what the user meant. */
   readonly repair?: readonly Edit[];
 }
 
@@ -112,11 +112,11 @@ export interface YamlDocument {
   readonly place: Place;
 }
 
-/** A comment line that speaks to Regionwise: `# regionwise: version=v8.5.0`. */
+/** An instruction to Regionwise in a comment, such as `# regionwise: version=v8.5.0`. */
 export interface Directive extends Place {
   /** `version`, `base`, `disable-next-line`, `disable-file`… */
   readonly name: string;
-  /** What stands behind `=`, without quotes; for `disable-…` the codes as written. */
+  /** The text after `=`, without quotes. For `disable-…`, the codes as written. */
   readonly value: string;
 }
 
@@ -124,7 +124,7 @@ export interface Directive extends Place {
 export interface ParsedFile {
   readonly path: string;
   readonly text: string;
-  /** The text to its end, where `text` is only the beginning. */
+  /** The full text, if `text` is only its beginning. */
   readonly whole?: LongText;
   readonly documents: readonly YamlDocument[];
   readonly problems: readonly SyntaxProblem[];

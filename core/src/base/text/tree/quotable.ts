@@ -1,6 +1,6 @@
 /**
- * What a message may repeat of a broken text. It must not tell a secret, and where the text is broken nobody
- * knows what is one: so keys and signs are told, and values are not.
+ * Returns the part of a broken text that a message may quote. Secrets cannot be recognized in broken text, so only
+ * keys, lowercase words and punctuation are quoted. Other values become `…`.
  */
 export function quotable(text: string): string {
   const key = /^[A-Za-z_][\w.-]*:/.exec(text)?.[0];

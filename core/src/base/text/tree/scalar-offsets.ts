@@ -1,12 +1,12 @@
 import type { ScalarNode } from './node';
 import { sourceOf } from './place';
 
-/** For each offset of the decoded text, and its end, the offset in the block where it stands. */
+/** The offset in the block for each offset of a scalar's decoded text, including its end. */
 export type ScalarOffsets = readonly number[];
 
 /**
- * Where each character of a scalar's decoded text stands in its block, whatever its style: what is written
- * inside a scalar (TOML in a manifest) can then be underlined. Nothing when the two texts do not match.
+ * Maps each character of a scalar's decoded text to its offset in the block, so that embedded text such as TOML can
+ * be underlined. Works for all styles. Returns undefined if the decoded text does not match the source.
  */
 export function scalarOffsets(scalar: ScalarNode): ScalarOffsets | undefined {
   const source = sourceOf(scalar);
@@ -29,15 +29,15 @@ function align(text: string, source: string, style: ScalarNode['style']): number
   }
 }
 
-/** How far a block scalar is indented: what its first line has in the source and no longer in the text. */
+/** Returns the indentation of a block scalar: the spaces that its first line has in the source but not in the text. */
 function indentOf(text: string, source: string, body: number): number {
   const first = (of: string) => /^( *)[^ \r\n]/m.exec(of)?.[1]?.length ?? 0;
   return first(source.slice(body)) - first(text);
 }
 
 /**
- * Walks both texts at once. A line break of the source stands for what the decoded text has there: the
- * same break, a space (folding), or nothing, and takes the next line's indentation with it.
+ * Walks the decoded text and the source in parallel. A line break in the source, with the next line's indentation,
+ * matches a line break or a space (folding) in the decoded text.
  */
 function alignLines(
   text: string,
@@ -52,7 +52,7 @@ function alignLines(
   let i = 0;
   while (i < text.length) {
     if (at >= to) {
-      // A block scalar that the file ends with has a line break, though the file has none.
+      // A block scalar at the end of the file decodes with a final line break, even if the file has none.
       if (quotes !== undefined || text.slice(i) !== '\n') return undefined;
       offsets.push(to);
       break;
@@ -95,7 +95,7 @@ function skipSpaces(source: string, from: number, to: number, most: number): num
   return at;
 }
 
-/** Line breaks in a row, blank lines among them, and the offset of the next content. */
+/** Returns the number of consecutive line breaks, and the offset of the next content. */
 function lineBreaks(source: string, from: number, to: number, indent: number) {
   let at = from;
   let count = 0;
@@ -111,7 +111,7 @@ function lineBreaks(source: string, from: number, to: number, indent: number) {
   return { count, end };
 }
 
-/** How many characters of the decoded text the breaks stand for: a space, or up to all of them. */
+/** Returns how many decoded characters correspond to `count` line breaks: one space, or up to `count` line breaks. */
 function breaksTaken(text: string, i: number, count: number): number {
   if (text.charAt(i) === ' ') return 1;
   let taken = 0;
@@ -119,7 +119,7 @@ function breaksTaken(text: string, i: number, count: number): number {
   return taken;
 }
 
-/** An escape of a double-quoted scalar; a broken line (`\` at its end) decodes to nothing. */
+/** Returns the end of an escape sequence and its decoded length. The length of an escaped line break is 0. */
 function escapeAt(source: string, at: number): { readonly end: number; readonly decodes: number } {
   const letter = source.charAt(at + 1);
   if (letter === 'x') return { end: at + 4, decodes: 1 };

@@ -1,18 +1,18 @@
 /**
- * What a scalar means to whoever decodes it. The tree keeps the text; the decoders differ:
+ * The decoder whose rules give a scalar its type. The tree keeps only the text, because the decoders differ:
  *
- * - `tiup`: go-yaml v3 into typed Go fields. `yes`, `on`, `y` are booleans only for a boolean field (even in
- *   quotes); integers may be written 0x1F, 0o17, 017, 0b11, 4_000, and floats are cut; a string field takes
- *   any scalar.
- * - `kubernetes`: go-yaml v2 to JSON, then the API server. The YAML 1.1 words are booleans everywhere, and
- *   neither a number nor a boolean is taken for a string, nor a fraction for an integer.
+ * - `tiup`: go-yaml v3, decoding into typed Go fields. `yes`, `on` and `y` are booleans only for a boolean field,
+ * even in quotes. Integers may be written 0x1F, 0o17, 017, 0b11 or 4_000, and floats are truncated. A string field
+ * accepts any scalar.
+ * - `kubernetes`: go-yaml v2 to JSON, then the API server. The YAML 1.1 words are booleans everywhere. A string field
+ * rejects numbers and booleans, and an integer field rejects fractions.
  * - `yaml12`: the core schema of YAML 1.2, for our own files.
  */
 import type { ScalarNode } from './node';
 
 export type ScalarProfile = 'tiup' | 'kubernetes' | 'yaml12';
 
-/** What the decoder sees before it knows what is wanted. Integers beyond 2^53 lose their last digits. */
+/** A scalar's type and value, regardless of the field that receives it. Integers beyond 2^53 lose precision. */
 export type Resolved =
   | { readonly type: 'null' }
   | { readonly type: 'boolean'; readonly value: boolean }
@@ -20,8 +20,8 @@ export type Resolved =
   | { readonly type: 'timestamp' | 'string'; readonly value: string };
 
 /**
- * Why there is no value: nothing is written (the default holds), it is quoted where it must not be, of another
- * type, out of the 64 bits, or filled in by a template.
+ * The reason why a scalar has no usable value: it is empty (the default applies), wrongly quoted, of another type,
+ * beyond 64 bits, or a template expression.
  */
 export type ScalarProblem = 'null' | 'quoted' | 'type' | 'range' | 'template';
 
@@ -31,12 +31,12 @@ export type Reading<T> =
 
 const tagPrefix = 'tag:yaml.org,2002:';
 
-/** The type and value that a decoder gives a scalar for which it expects nothing in particular. */
+/** Returns the type and value that a decoder gives a scalar if it expects no particular type. */
 export function resolveScalar(node: ScalarNode, profile: ScalarProfile): Resolved {
   const { tag, text } = node;
   const asString: Resolved = { type: 'string', value: text };
   if (tag === undefined) return node.style === 'plain' ? resolvePlain(text, profile) : asString;
-  // Only the tags of the core types ask for a reading, and they do so whatever the quotes.
+  // Only the tags of the core types force a type. They do so even if the scalar is quoted.
   if (!tag.startsWith(tagPrefix) || tag === `${tagPrefix}str`) return asString;
   const found = resolvePlain(text, profile);
   const isFloat = tag === `${tagPrefix}float` && found.type === 'integer';
@@ -47,10 +47,10 @@ export function isNull(node: ScalarNode, profile: ScalarProfile): boolean {
   return node.text.length <= longestNull && resolveScalar(node, profile).type === 'null';
 }
 
-/** Most scalars are longer, and it is asked of every one. */
+/** A length check rules out most scalars quickly. `isNull` is called for every scalar. */
 const longestNull = 'null'.length;
 
-/** An integer field of 64 bits. */
+/** Reads a scalar as a 64-bit integer field. */
 export function readInteger(node: ScalarNode, profile: ScalarProfile): Reading<number> {
   if (node.template) return { ok: false, problem: 'template' };
   const found = resolveScalar(node, profile);
@@ -60,7 +60,7 @@ export function readInteger(node: ScalarNode, profile: ScalarProfile): Reading<n
     case 'integer':
       return within64Bits(found.value);
     case 'float':
-      // Only TiUP's decoder cuts a fraction off without a word.
+      // Only TiUP's decoder silently truncates a fraction.
       if (profile !== 'tiup' && !Number.isInteger(found.value)) return { ok: false, problem: 'type' };
       return within64Bits(Math.trunc(found.value));
     case 'boolean':
@@ -77,20 +77,20 @@ export function readBoolean(node: ScalarNode, profile: ScalarProfile): Reading<b
   if (found.type === 'boolean') return { ok: true, value: found.value };
   if (found.type === 'null') return { ok: false, problem: 'null' };
   if (found.type !== 'string') return { ok: false, problem: 'type' };
-  // TiUP's decoder knows the words of YAML 1.1 only here, and here does not look at the quotes.
+  // TiUP's decoder accepts the YAML 1.1 words only for a boolean field, and then also in quotes.
   const word = profile === 'tiup' ? yaml11Words.get(node.text) : undefined;
   if (word !== undefined) return { ok: true, value: word };
   return { ok: false, problem: unquotedIs(node, profile, ['boolean']) ? 'quoted' : 'type' };
 }
 
-/** Whether a quoted scalar would be of one of the types without its quotes. */
+/** Returns whether a quoted scalar would have one of these types without its quotes. */
 function unquotedIs(node: ScalarNode, profile: ScalarProfile, types: readonly Resolved['type'][]): boolean {
   return node.style !== 'plain' && types.includes(resolvePlain(node.text, profile).type);
 }
 
 function within64Bits(value: number): Reading<number> {
   const fits = value >= -(2 ** 63) && value < 2 ** 63;
-  // Adding zero turns the negative zero of a cut -0.5 into zero.
+  // Adding zero turns -0, the result of truncating -0.5, into 0.
   return fits ? { ok: true, value: value + 0 } : { ok: false, problem: 'range' };
 }
 
@@ -104,7 +104,7 @@ const yaml11Words = new Map([
   ...['n', 'N', 'no', 'No', 'NO', 'off', 'Off', 'OFF'].map((word) => [word, false] as const),
 ]);
 
-/** The boolean that a word is, however it is spelled: `True` and `TRUE` to every decoder, `yes` and `on` to Kubernetes'. */
+/** Returns the boolean that a word spells, or undefined. All profiles accept `True`; `kubernetes` also accepts `yes`. */
 export function booleanOf(text: string | undefined, profile: ScalarProfile = 'yaml12'): boolean | undefined {
   if (text === undefined) return undefined;
   return booleans.get(text) ?? (profile === 'kubernetes' ? yaml11Words.get(text) : undefined);
@@ -113,7 +113,7 @@ export function booleanOf(text: string | undefined, profile: ScalarProfile = 'ya
 function resolvePlain(text: string, profile: ScalarProfile): Resolved {
   const resolveNumber = profile === 'yaml12' ? resolveCoreNumber : resolveGoNumber;
   if (/^[0-9]/.test(text)) return resolveNumber(text);
-  // No word and no number begins otherwise, and most scalars do.
+  // This is the fast path: most scalars begin with a character that starts no keyword and no number.
   if (!/^(?:$|[-+.~nNtTfFyYoO])/.test(text)) return { type: 'string', value: text };
   if (/^(?:~|null|Null|NULL)?$/.test(text)) return { type: 'null' };
   const word = booleanOf(text, profile);
@@ -124,7 +124,7 @@ function resolvePlain(text: string, profile: ScalarProfile): Resolved {
   return resolveNumber(text);
 }
 
-/** Numbers of YAML 1.2's core schema. */
+/** Resolves a number by the core schema of YAML 1.2. */
 function resolveCoreNumber(text: string): Resolved {
   if (/^[-+]?[0-9]+$/.test(text)) return { type: 'integer', value: Number(text) };
   if (/^0o[0-7]+$/.test(text)) return { type: 'integer', value: Number.parseInt(text.slice(2), 8) };
@@ -135,7 +135,7 @@ function resolveCoreNumber(text: string): Resolved {
   return { type: 'string', value: text };
 }
 
-/** Numbers of go-yaml, v2 and v3 alike: a timestamp, else Go's integer literals, else a float. */
+/** Resolves a number as go-yaml v2 and v3 do: as a timestamp, or else a Go integer literal, or else a float. */
 function resolveGoNumber(text: string): Resolved {
   const string: Resolved = { type: 'string', value: text };
   if (/^[1-9][0-9]{0,14}$/.test(text)) return { type: 'integer', value: Number(text) };

@@ -1,6 +1,6 @@
 import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from './node';
 
-/** Follows aliases to the node that they stand for; a chain that never ends gives nothing. */
+/** Follows aliases and returns the target node. Returns undefined for a broken or endless chain. */
 export function resolve(node: YamlNode | undefined): Exclude<YamlNode, { kind: 'alias' }> | undefined {
   let at = node;
   for (let steps = 0; at !== undefined && at.kind === 'alias'; steps++) {
@@ -26,8 +26,8 @@ export function asScalar(node: YamlNode | undefined): ScalarNode | undefined {
 }
 
 /**
- * The pairs of a map with merge keys (`<<`) applied: own keys first, then those of the merged maps that
- * are not there yet, as YAML 1.1's merge type has it.
+ * Returns the pairs of a map with merge keys (`<<`) resolved as in YAML 1.1. The map's own pairs come first and
+ * override the merged pairs.
  */
 export function entries(map: MapNode | undefined, depth = 0): readonly Pair[] {
   if (map === undefined) return [];
@@ -49,17 +49,17 @@ export function entries(map: MapNode | undefined, depth = 0): readonly Pair[] {
   return merged;
 }
 
-/** `<<`, which takes the pairs of other maps in. */
+/** Returns whether a pair has the merge key `<<`, which includes the pairs of other maps. */
 export function isMerge({ key }: Pair): boolean {
   return key.text === '<<' && key.style === 'plain';
 }
 
-/** For whoever makes a map of pairs that may be merge keys. */
+/** Returns the `merges` field for a new map with these pairs. */
 export function mergesOf(pairs: readonly Pair[]): Pick<MapNode, 'merges'> {
   return pairs.some(isMerge) ? { merges: true } : {};
 }
 
-/** The pair of a key, merge keys applied. Of a duplicated key, the last one, as most decoders take it. */
+/** Returns the pair of a key, with merge keys resolved. If the key is repeated, the last wins, as in most decoders. */
 export function find(map: MapNode | undefined, key: string): Pair | undefined {
   if (map === undefined) return undefined;
   if (map.merges === true) return entries(map).findLast(({ key: own }) => own.text === key);
@@ -68,7 +68,7 @@ export function find(map: MapNode | undefined, key: string): Pair | undefined {
   return found;
 }
 
-/** Returns the map that the keys lead to, one below the other. */
+/** Returns the map at a path of keys. */
 export function mapAt(map: MapNode | undefined, ...keys: readonly string[]): MapNode | undefined {
   let inner = map;
   for (const key of keys) inner = asMap(find(inner, key)?.value);
@@ -85,12 +85,12 @@ export function textAt(map: MapNode | undefined, key: string): string | undefine
   return scalarAt(map, key)?.text;
 }
 
-/** Returns the items of a key's value, or none if that is no list. */
+/** Returns the items of a key's value, or an empty list if the value is not a list. */
 export function itemsAt(map: MapNode | undefined, key: string): readonly YamlNode[] {
   return asSequence(find(map, key)?.value)?.items ?? [];
 }
 
-/** Returns the first key of a map, or else the node itself. A finding on a whole item stands there. */
+/** Returns the first key of a map, or else the node itself. A finding about a whole item is placed there. */
 export function firstToken(node: YamlNode): YamlNode {
   return node.kind === 'map' ? (node.pairs[0]?.key ?? node) : node;
 }

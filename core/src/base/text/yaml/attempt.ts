@@ -2,12 +2,12 @@ import { type Document, parseAllDocuments, type YAMLError } from 'yaml';
 import { faultOf, type SyntaxFault } from './errors';
 import { applyRepairs, type Repair } from './repair';
 
-/** One try of the full parser at a block, with some repairs in it. */
+/** The result of one run of the full parser on a block, with some repairs applied. */
 export interface Attempt {
   readonly repairs: readonly Repair[];
   /** The block's text with the repairs. */
   readonly text: string;
-  /** From offsets in `text` to offsets in the block. */
+  /** Maps an offset in `text` to the offset in the block. */
   readonly original: (offset: number) => number;
   readonly document: Document.Parsed | undefined;
   /** In the order of the text. */
@@ -30,13 +30,13 @@ function parse(text: string): { document: Document.Parsed | undefined; errors: r
     schema: 'failsafe',
     merge: false,
     strict: true,
-    // Our own check is linear and knows where the first key stands.
+    // Our own check for duplicate keys takes linear time and also reports the first key's position.
     uniqueKeys: false,
     keepSourceTokens: false,
     prettyErrors: false,
     logLevel: 'silent',
   });
-  // A text without a document comes as an empty list that carries the errors of the stream.
+  // For a text without a document, the parser returns an empty list that carries the errors.
   const stream = 'empty' in documents ? documents.errors : [];
   const errors = [...stream, ...documents.flatMap((document) => document.errors)];
   return { document: documents[0], errors };

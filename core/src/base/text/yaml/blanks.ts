@@ -1,4 +1,4 @@
-/** Forms in which people leave an address to be filled in, one a line. None is an address or a name of DNS. */
+/** The usual forms of a placeholder for an address. None matches an IP address or a DNS name. */
 const blanks: readonly RegExp[] = [
   /^<.+>$/,
   /^\$\(.+\)$|^%.+%$|^@.+@$/,
@@ -6,7 +6,7 @@ const blanks: readonly RegExp[] = [
   /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/,
 ];
 
-/** `<ip>`, `10.0.1.x`, `TIKV_1_IP`: what will stand there is not known yet. */
+/** Returns whether an address is a placeholder, such as `<ip>`, `10.0.1.x` or `TIKV_1_IP`. */
 export function isBlank(address: string): boolean {
   return blanks.some((form) => form.test(address));
 }

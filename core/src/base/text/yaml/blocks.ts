@@ -6,31 +6,31 @@ import { type Cut, cutDocument } from './cut';
 import { readLean } from './lean';
 import { readBlock } from './read-block';
 
-/** A block of a file with what was read from it. As long as its text stays, an edit only moves it. */
+/** A block of a file with its parsed content. An edit elsewhere in the file only changes the block's start. */
 export interface ReadBlock {
   readonly kind: Cut['kind'] | 'document';
   readonly block: Block;
   readonly content: BlockContent;
 }
 
-/** Blocks that were read before, to be taken over once each. */
+/** The blocks of the previous parse. Each can be reused once. */
 export class BlockCache {
   private next = 0;
 
   constructor(
     private readonly blocks: readonly ReadBlock[],
-    /** Whether broken blocks are mended: not in very long files. */
+    /** True if the parser repairs syntax errors. False for very long files. */
     readonly mend: boolean,
   ) {}
 
-  /** The block that holds the stretch `[from, to)` of a text, if there was one; from now on it stands there. */
+  /** Returns the cached block with the text of the range `[from, to)`, if any, and moves its start to `from`. */
   take(kind: ReadBlock['kind'], text: string, from: number, to: number): ReadBlock | undefined {
-    // Edits are local: a block is found where it was, or behind a few that are gone.
+    // Edits are local, so the block is the next in order, or follows a few deleted blocks.
     const end = Math.min(this.blocks.length, this.next + lookAhead);
     for (let index = this.next; index < end; index++) {
       const found = this.blocks[index];
       if (found?.kind !== kind || found.block.text.length !== to - from) continue;
-      // Twenty times as fast as `startsWith`, which looks at one letter after the other.
+      // This is twenty times as fast as `startsWith`, which compares one character at a time.
       if (text.slice(from, to) !== found.block.text) continue;
       this.next = index + 1;
       found.block.start = from;
@@ -39,20 +39,20 @@ export class BlockCache {
     return undefined;
   }
 
-  /** The stretch as a string of its own: as a slice it would keep the whole text of its time in memory. */
+  /** Returns a copy of a range. A mere slice would keep the whole old version of the file in memory. */
   detach(text: string, from: number, to: number): string {
     const slice = text.slice(from, to);
     return this.blocks.length === 0 ? slice : ` ${slice}`.slice(1);
   }
 }
 
-/** How many vanished blocks are stepped over in search of the next one that stayed. */
+/** How many cached blocks are searched for the next unchanged block. */
 const lookAhead = 100;
 
 /**
- * Reads the stretch `[from, to)` of a text, one document, as blocks: those of before where their text is the
- * same, else by the lean reader, else by the full one. Where the cuts do not hold, because of anchors or of a
- * shape that only the whole explains, the document is one block.
+ * Parses the document in the range `[from, to)` as blocks. Each block comes from the cache, or else from the lean
+ * reader (a fast parser for ordinary YAML), or else from the full parser. The document is one block if it has
+ * anchors, or if its parts cannot be parsed separately.
  */
 export function readDocument(
   path: string,
@@ -89,7 +89,7 @@ function readPart(kind: ReadBlock['kind'], block: Block, mend: boolean): ReadBlo
   return { kind, block, content: unread ? { ...content, root: headAlone(block) } : content };
 }
 
-/** A section that cannot be read still is a section: without a value, but there. */
+/** Returns only the key of a section that cannot be parsed, so that the section does not appear to be missing. */
 function headAlone(block: Block): MapNode | undefined {
   const text = /^[A-Za-z_][\w./-]*(?=:)/.exec(block.text)?.[0];
   if (text === undefined) return undefined;
@@ -99,14 +99,14 @@ function headAlone(block: Block): MapNode | undefined {
   return { kind: 'map', block, from: 0, to: to + 1, flow: false, pairs: [pair] };
 }
 
-/** The index behind the cuts of one section. */
+/** Returns the index after the last cut of the section that starts at `index`. */
 function sectionEnd(cuts: readonly Cut[], index: number): number {
   let end = index + 1;
   while (cuts[end]?.kind === 'item') end++;
   return end;
 }
 
-/** Whether a part holds what its kind promises, or says why not, so that the parts can be put together. */
+/** Returns whether a block has the shape of its kind or reports a problem, so that the blocks can be joined. */
 function fitsItsPlace({ kind, content }: ReadBlock): boolean {
   const { root, problems } = content;
   switch (kind) {

@@ -7,13 +7,13 @@ import { duplicateKeys } from './convert';
 
 export interface ComposedDocument {
   readonly root: YamlNode | undefined;
-  /** Those between blocks; the blocks have their own. */
+  /** The problems that span blocks. Each block has its own problems besides. */
   readonly problems: readonly SyntaxProblem[];
 }
 
 /**
- * Puts the blocks of a document together. What spans blocks (the root, a section that was cut into its items)
- * is made anew and has its place in `whole`, the block of the whole file; all below keeps its own block.
+ * Joins the blocks of a document into one tree. Nodes that span blocks (the root, and a list that was cut into items)
+ * are created here, with places in `whole`, the block of the whole file. All other nodes keep their own block.
  */
 export function composeDocument(whole: Block, blocks: readonly ReadBlock[]): ComposedDocument {
   const [only] = blocks;
@@ -37,11 +37,11 @@ export function composeDocument(whole: Block, blocks: readonly ReadBlock[]): Com
     pairs,
     ...mergesOf(pairs),
   };
-  // Each block has reported the keys that it repeats itself.
+  // Duplicates within one block have already been reported.
   return { root, problems: duplicateKeys(pairs).filter(({ at, related }) => at.block !== related?.block) };
 }
 
-/** The pairs of a block; of a head and its items, one pair. */
+/** Returns the pairs of a section. A head and its item blocks become one pair. */
 function sectionPairs(whole: Block, head: ReadBlock, parts: readonly ReadBlock[]): readonly Pair[] {
   const { root } = head.content;
   if (root?.kind !== 'map') return [];
@@ -55,7 +55,7 @@ function sectionPairs(whole: Block, head: ReadBlock, parts: readonly ReadBlock[]
   return [{ ...stretch(whole, pair, last), key: pair.key, value }];
 }
 
-/** A place in the whole file, from the start of one place to the end of another. */
+/** Returns a place in the whole file, from the start of `first` to the end of `last`. */
 function stretch(whole: Block, first: Place, last: Place): Place {
   return { block: whole, from: absolute(first).from, to: absolute(last).to };
 }

@@ -4,7 +4,7 @@ import { codePoint } from '../tree/visible';
 
 const control = /(?![\t\n\r\u0085])[\p{Cc}\ufffd]/gu;
 
-/** Characters of a stretch that YAML forbids: the deployers' decoders refuse them wherever they stand, in comments too. */
+/** Returns a problem for each forbidden character in a range. Deployment tools reject them even in comments. */
 export function controlCharacters(block: Block, from = 0, to = block.text.length): readonly SyntaxProblem[] {
   const problems: SyntaxProblem[] = [];
   for (const match of block.text.slice(from, to).matchAll(control)) {

@@ -29,25 +29,25 @@ import { isMerge, mergesOf, resolve } from '../tree/walk';
 import { isRepaired, type Repair } from './repair';
 import { isTemplate } from './templates';
 
-/** What the conversion of one document needs to know, and what it collects. */
+/** The input and the state of the conversion of one document. */
 interface Conversion {
   readonly block: Block;
-  /** From offsets in the text that was parsed to offsets in the block. */
+  /** Maps an offset in the parsed text to the offset in the block. */
   readonly original: (offset: number) => number;
-  /** Template expressions of the block, as offsets in it. */
+  /** The template expressions of the block, with offsets in the block. */
   readonly templates: readonly Repair[];
   readonly anchors: Map<string, { readonly node: YamlNode; readonly size: number }>;
   readonly problems: SyntaxProblem[];
-  /** Nodes so far, those behind aliases counted each time that they are used. */
+  /** The number of nodes so far. The nodes of an alias count once for each use. */
   nodes: number;
-  /** Those of them that stand behind aliases. */
+  /** The number of nodes so far that come from aliases. */
   expanded: number;
   aliases: boolean;
 }
 
 /**
- * Turns a document of the `yaml` package into our tree. Ranges are ours: a block collection reaches from its
- * first key or dash to the end of its last value, without the white space and comments behind it.
+ * Converts a document of the `yaml` package into our tree. The range of a block collection extends from its first key
+ * or dash to the end of its last value, without trailing white space and comments.
  */
 export function convertDocument(
   document: Document.Parsed,
@@ -75,7 +75,7 @@ export function convertDocument(
 
 function convert(into: Conversion, value: unknown, at: number): YamlNode {
   const before = into.nodes++;
-  // Within its own node an anchor leads nowhere yet, least of all to an earlier one of its name.
+  // Inside its own node an anchor is undefined, and it also hides an earlier anchor of the same name.
   if (isNode(value) && !isAlias(value) && value.anchor !== undefined) into.anchors.delete(value.anchor);
   const node = convertKind(into, value, at);
   if (node.kind !== 'alias' && node.anchor !== undefined) {
@@ -102,7 +102,7 @@ function convertAlias(into: Conversion, value: Alias): AliasNode {
     return { ...alias, target: undefined };
   }
   if (into.expanded + found.size > limits.expandedNodes) {
-    // The alias stays without a target, so that nobody can be led into the expansion.
+    // Leave the alias without a target, so that no code follows it.
     const code = 'yaml/alias-expansion';
     if (!into.problems.some((problem) => problem.code === code)) {
       into.problems.push({ code, at: alias, args: { limit: limits.expandedNodes } });
@@ -136,8 +136,8 @@ function convertScalar(into: Conversion, value: Scalar, at: number): ScalarNode 
 }
 
 /**
- * A quote that another line ends too early: the parser takes `'it''` for a whole text where the next line is
- * indented less, though the quote behind `it` is one half of an escaped one.
+ * Reports an unclosed quote that the parser misses. If the next line is indented less, the parser accepts `'it''` as
+ * complete, although the last quote is half of an escaped quote.
  */
 function findOpenQuote(into: Conversion, from: number, to: number): void {
   const { block } = into;
@@ -186,7 +186,7 @@ function convertPair(into: Conversion, item: YamlPair, at: number): Pair {
   };
 }
 
-/** An alias as a key is the text that it stands for. Of a list or a map as a key no decoder makes anything. */
+/** Returns a key as a scalar. An alias becomes its target's text. A list or a map is reported, as no decoder accepts it. */
 function keyOf(into: Conversion, node: YamlNode): ScalarNode {
   if (node.kind === 'scalar') return node;
   const { block, from, to } = node;
@@ -199,14 +199,14 @@ function keyOf(into: Conversion, node: YamlNode): ScalarNode {
   return { kind: 'scalar', block, from, to, style: 'plain', text: block.text.slice(from, to) };
 }
 
-/** An empty scalar stands right behind what it belongs to: a dash, a colon, an anchor. */
+/** Returns the range of an empty scalar, which is directly after its dash, colon or anchor. */
 function emptyPlace(text: string, at: number): readonly [number, number] {
   let from = at;
   while (text[from - 1] === ' ' || text[from - 1] === '\t') from--;
   return [from, from];
 }
 
-/** The end of a pair without a value: behind its colon, where it has one. */
+/** Returns the end of a pair without a value: the offset after its colon, or the key's end if there is no colon. */
 function colonEnd(text: string, keyTo: number): number {
   let at = keyTo;
   while (text[at] === ' ' || text[at] === '\t') at++;
@@ -223,7 +223,7 @@ export function duplicateKeys(pairs: readonly Pair[]): SyntaxProblem[] {
   }));
 }
 
-/** go-yaml takes nothing but maps in. An alias that leads nowhere is told by itself. */
+/** Reports `<<` values that are not maps, which go-yaml rejects. An undefined alias is reported elsewhere. */
 function findFaultyMerges(into: Conversion, pairs: readonly Pair[]): void {
   for (const { key, value } of pairs.filter(isMerge)) {
     if (value?.kind === 'alias' && value.target === undefined) continue;
@@ -235,7 +235,7 @@ function findFaultyMerges(into: Conversion, pairs: readonly Pair[]): void {
   }
 }
 
-/** What the parser puts where nothing was written. */
+/** Returns whether a node is the empty scalar that the parser creates for a missing value. */
 function isNothing(node: YamlNode): boolean {
   return (
     node.kind === 'scalar' &&
@@ -283,10 +283,10 @@ function styleOf(value: Scalar): ScalarNode['style'] {
   }
 }
 
-/** What a block holds, however broken it is. */
+/** The parsed content of a block, with its syntax problems. */
 export interface BlockContent {
   readonly root: YamlNode | undefined;
   readonly problems: readonly SyntaxProblem[];
-  /** Anchors or aliases occur: the block means the same only together with the rest of its document. */
+  /** True if the block has anchors or aliases, so that it must be parsed with the rest of its document. */
   readonly linked: boolean;
 }

@@ -1,26 +1,26 @@
 import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
-/** A stretch of a document that is read on its own. */
+/** A range of a document that is parsed on its own. */
 export interface Cut {
-  /** A section with all that belongs to it; or its head alone, followed by one cut for each item of its list. */
+  /** `section` is a top-level key with its value. A list is instead cut into a `head` (its key) and one `item` each. */
   readonly kind: 'section' | 'head' | 'item';
   readonly from: number;
   readonly to: number;
 }
 
-/** The first line of a top-level section: a plain key at the left edge. */
+/** Matches the first line of a top-level section: a plain key that is not indented. */
 const head = /[A-Za-z_][\w./-]*:(?=[ \r\n]|$)/y;
 
-/** A line break that a head may follow. One search is faster than a test of every line. */
+/** Matches a line break that a head may follow. One search is faster than a test of every line. */
 const beforeWord = /\n[A-Za-z_]/g;
 
-/** A head with nothing but a comment behind it. */
+/** Matches a head that is followed by at most a comment. */
 const bareHead = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 
 /**
- * Cuts a document of a text into sections, and sections that are lists into their items. Nothing can reach
- * over such a cut: whatever is open there (a quote, a bracket, a block scalar) must be indented deeper, and
- * ends, well or badly, with the line before. Gives nothing where the document does not begin with a section.
+ * Cuts a document into top-level sections, and sections that are lists into their items. No value can span a cut,
+ * because the continuation of a quote, a bracket or a block scalar must be indented deeper. Returns undefined if the
+ * document does not begin with a section.
  */
 export function cutDocument(text: string, from: number, to: number): readonly Cut[] | undefined {
   let first = from;
@@ -35,7 +35,7 @@ export function cutDocument(text: string, from: number, to: number): readonly Cu
   return cuts;
 }
 
-/** Adds the cuts of one section: itself, or its head and items where its lines are those of a plain list. */
+/** Adds the cuts of one section: its head and items if it is a plain list, or else the whole section. */
 function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
   const items = itemStarts(text, from, to);
   const first = items?.[0];
@@ -49,7 +49,7 @@ function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
   }
 }
 
-/** Where the items of a section begin: all at one column, and nothing else as far left as they are. */
+/** Returns the offsets at which a section's items begin, or undefined if the section is not an evenly indented list. */
 function itemStarts(text: string, from: number, to: number): readonly number[] | undefined {
   if (!matches(bareHead, text, from)) return undefined;
   const starts: number[] = [];
@@ -75,7 +75,7 @@ function matches(pattern: RegExp, text: string, at: number): boolean {
   return pattern.test(text);
 }
 
-/** A space, a line break or the end of the text. */
+/** Returns whether a character code is a space, a line break or the end of the text. */
 function isBlank(code: number): boolean {
   return code === 32 || code === 10 || code === 13 || Number.isNaN(code);
 }

@@ -1,8 +1,8 @@
 import { classify, indentOf, Lexical, lineEnd } from './lexical';
 
 /**
- * The offset at which a text nests more than `limit` collections, if it does: flow brackets, list dashes and
- * deeper indentation all count. Never less than the true depth, so that the parser cannot overflow.
+ * Returns the offset at which the nesting exceeds `limit`, or undefined. Brackets, list dashes and indentation all
+ * count. The depth is never underestimated, so that the parser cannot overflow the stack.
  */
 export function tooDeepAt(text: string, limit: number): number | undefined {
   return deepestFlow(text, limit) ?? deepestBlock(text, limit);
@@ -10,7 +10,7 @@ export function tooDeepAt(text: string, limit: number): number | undefined {
 
 function deepestFlow(text: string, limit: number): number | undefined {
   if (flowDepth(text, limit) === undefined) return undefined;
-  // Brackets in quotes and comments were counted: look again, without them.
+  // The first pass also counted brackets in quotes and comments. Count again without them.
   const marks = classify(text);
   return flowDepth(text, limit, (at) => marks[at] === Lexical.structure);
 }

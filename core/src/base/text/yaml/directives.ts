@@ -2,18 +2,18 @@ import type { Block, Directive, YamlDocument, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { lineEnd } from './lexical';
 
-/** `# regionwise: name=value …`, and `# regionwise-disable-…` with codes behind it. */
+/** Matches `# regionwise: name=value …`, and `# regionwise-disable-…` followed by codes. */
 const spoken = /(?<=^|[ \t])#[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
 
-/** The same in SQL, where a comment begins with two dashes, too. */
+/** Matches a directive in SQL, in which a comment may also begin with two dashes. */
 const spokenInSql =
   /(?<=^|[ \t])(?:#|--[ \t])[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
 
 const assignment = /([a-z][\w-]*)=("[^"]*"|\S+)/g;
 
 /**
- * The comments of a text that speak to Regionwise. `whole` is the block of the whole file; the documents tell
- * what lies inside a quoted or block scalar and so is no comment.
+ * Returns the directives in a file's comments. `whole` is the block of the whole file. `documents` is used to skip
+ * text inside scalars, which is not a comment.
  */
 export function findDirectives(whole: Block, documents: readonly YamlDocument[]): readonly Directive[] {
   const { path, text } = whole;
@@ -42,7 +42,7 @@ export function findDirectives(whole: Block, documents: readonly YamlDocument[])
   return found;
 }
 
-/** The matches of a pattern, which stay within a line. Most lines lack the word, and a pattern at each is slow. */
+/** Yields the matches of a single-line pattern. For speed, only lines that contain `regionwise` are tested. */
 function* matchesIn(
   text: string,
   pattern: RegExp,
@@ -56,7 +56,7 @@ function* matchesIn(
   }
 }
 
-/** SQL is known by its name: nothing in it can be parsed here. */
+/** Returns whether a path names an SQL file. `parseFile` does not parse SQL. */
 export function isSql(path: string): boolean {
   return /\.sql$/i.test(path);
 }

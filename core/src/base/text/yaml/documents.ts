@@ -1,18 +1,17 @@
 import { behindLine } from './lexical';
 
-/** Where one YAML document of a text lies. */
+/** The range of one YAML document in a text. */
 export interface DocumentSpan {
   readonly from: number;
   readonly to: number;
 }
 
-/** A line that starts or ends a document. Nothing hides it: not even a quote or a block scalar goes on. */
+/** Matches a line that starts or ends a document. Such a line counts even inside a quote or a block scalar. */
 const markers = /^(?:---|\.\.\.)(?=[ \t\r\n]|$)/gm;
 
 /**
- * Splits a text at its document markers. A marker line with nothing but a comment behind it is left out;
- * with content (`--- !tag`), or below `%` directives, it stays in the document for the parser to read.
- * Stretches of comments before, between and after documents are no documents.
+ * Splits a text at its document markers. A marker line is excluded, unless it has content (`--- !tag`) or follows `%`
+ * directives. A range that has only comments is not a document.
  */
 export function splitDocuments(text: string): readonly DocumentSpan[] {
   const start = text.charCodeAt(0) === 0xfeff ? 1 : 0;

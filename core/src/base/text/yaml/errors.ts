@@ -4,14 +4,14 @@ import { lineEnd, lineStart } from './lexical';
 
 export interface SyntaxFault {
   readonly reason: SyntaxReason | 'tab' | 'too-deep';
-  /** In the text that the parser read. */
+  /** The range of the fault in the text that the parser read. */
   readonly from: number;
   readonly to: number;
-  /** The reader may go on with the tree as it is: it holds what was meant. */
+  /** True if the parsed tree is still what the user meant, so no repair is needed. */
   readonly tolerable: boolean;
 }
 
-/** Says what an error of the `yaml` package means, and moves it to the token that carries the fault. */
+/** Classifies an error of the `yaml` package, and moves its range to the faulty token. */
 export function faultOf(error: YAMLError, text: string): SyntaxFault {
   const reason = reasonOf(error, text);
   const [from, to] = place(error, reason, text);
@@ -23,7 +23,7 @@ export function faultOf(error: YAMLError, text: string): SyntaxFault {
   return { reason, from, to, tolerable: reason === 'indentation' && /same column/.test(error.message) };
 }
 
-/** `key: value` with a deeper `key:` below it: then the deeper line is the one that has no place. */
+/** Returns whether `key: value` is followed by a deeper `key:`. The deeper line is then the faulty line. */
 function isBelowValue(error: YAMLError, reason: SyntaxFault['reason'], from: number, text: string): boolean {
   if (error.code !== 'MULTILINE_IMPLICIT_KEY' && reason !== 'nested-mapping') return false;
   const before = text.slice(lineStart(text, from), from);
@@ -82,8 +82,8 @@ function missing(text: string, found: string): SyntaxFault['reason'] {
 }
 
 /**
- * The parser points at where it noticed; the reader wants the token. Errors of layout come with the offset
- * behind the previous node, so white space and comments are skipped; the range ends with its line.
+ * Returns the range of the faulty token, within one line. The parser reports layout errors at the end of the previous
+ * node, so white space and comments are skipped.
  */
 function place(error: YAMLError, reason: SyntaxFault['reason'], text: string): readonly [number, number] {
   let from = Math.max(0, Math.min(error.pos[0], text.length));
@@ -101,7 +101,7 @@ function wordEnd(text: string, from: number): number {
 function nextToken(text: string, at: number): number {
   const blank = /(?:[ \t\r\n]+|#[^\n]*(?:\n|$))*/y;
   const lineFrom = lineStart(text, at);
-  // A comment is one only behind white space or at the start of a line.
+  // `#` starts a comment only after white space or at the start of a line.
   blank.lastIndex = at;
   const skipped = blank.exec(text)?.[0].length ?? 0;
   const inComment = text[at] === '#' && at > lineFrom && !/\s/.test(text[at - 1] ?? '');

@@ -1,15 +1,15 @@
 import type { Block, SyntaxProblem } from '../tree/node';
 
-/** A line of three backticks, with the name of a language or without. */
+/** Matches a line of three backticks with an optional language name. */
 const fence = /^```[\w-]*[ \t]*(?=\r?$)/gm;
 
 export interface Unfenced {
-  /** The text with blanks in place of the fences, so that all places stay. */
+  /** The text with spaces in place of the fences, so that positions do not shift. */
   readonly text: string;
   readonly problems: readonly SyntaxProblem[];
 }
 
-/** A text that was copied out of a page or a chat together with the fences that Markdown has around it. */
+/** Blanks and reports the Markdown code fences around a text that was copied from a page or a chat. */
 export function withoutFences(block: Block): Unfenced {
   const { text } = block;
   if (!/^\ufeff?\s*```/.test(text)) return { text, problems: [] };

@@ -3,10 +3,10 @@ import { flowScalar } from './lean-patterns';
 import { indentOf } from './lexical';
 import { isTemplate } from './templates';
 
-/** Nesting of brackets on one line beyond which the full parser is asked. */
+/** The deepest nesting of brackets that the lean reader handles. Deeper text is left to the full parser. */
 const deepest = 16;
 
-/** Reads `[…]` or `{…}` that ends on its line, for the lean reader; gives up at anything unusual. */
+/** Reads a `[…]` or `{…}` on one line for the lean (fast) YAML reader. Returns undefined for anything unusual. */
 export function readFlow(block: Block, from: number, depth = 0): MapNode | SequenceNode | undefined {
   if (depth > deepest) return undefined;
   return block.text[from] === '[' ? readList(block, from, depth) : readMap(block, from, depth);
@@ -37,7 +37,7 @@ function readMap(block: Block, from: number, depth: number): MapNode | undefined
     if (pairs.some((pair) => pair.key.text === key.text)) return undefined;
     if (text[key.to] !== ':') return undefined;
     at = behindSpaces(text, key.to + 1);
-    // Behind a plain key the colon needs its space, or it is part of the word.
+    // After a plain key, a colon without a space is part of the word.
     if (at === key.to + 1 && key.style === 'plain') return undefined;
     const value = readValue(block, at, depth);
     if (value === undefined) return undefined;

@@ -1,54 +1,53 @@
 /**
- * What the lean reader takes for one line, put together from its parts. All patterns are sticky: they match
- * where `lastIndex` points or not at all. Classes list what is allowed, so that what nobody thought of goes to
- * the full parser.
+ * Defines the patterns of the lean reader, the fast parser for ordinary YAML. All patterns are sticky: they match
+ * only at `lastIndex`. Character classes list what is allowed, so that unexpected text is left to the full parser.
  */
 const raw = String.raw;
 
-/** Beyond ASCII: printable, without byte order mark, replacement character and control characters. */
+/** The printable non-ASCII characters, without the byte order mark and the replacement character. */
 const beyond = raw`\u00a0-\ufefe\uff00-\ufffc`;
 
-/** Quoted on one line, without escapes. */
+/** A quoted scalar on one line, without escapes. */
 const double = raw`"[ !#-[\]-~${beyond}]*"`;
 const single = raw`'[ -&(-~${beyond}]*'`;
 
-/** A plain scalar begins with a character that can be no indicator, and goes on with letters and signs. */
+/** The first character of a plain scalar, which must not be a YAML indicator. */
 const first = raw`(?:[\w./~$(+^=;]|-(?=[\w./]))`;
-/** In block context; a comma ends a plain scalar only within brackets. `<` may begin a template. */
+/** The other characters of a plain scalar. A comma is allowed only outside brackets. `<` may begin a template. */
 const inBlock = raw`[\w./@%+,=;()$~^*>?!-]`;
 const inFlow = raw`[\w./@%+=;()$~^*>?!-]`;
-/** Spaces and colons only between others: `a: b` and `a #b` are no words. */
+/** Returns the pattern of a plain scalar. It has spaces and colons only inside, and matches neither `a: b` nor `a #b`. */
 const plain = (letter: string) => raw`${first}${letter}*(?:(?: +|:+)${letter}+)*`;
 
-/** Addresses are keys too, in plans. */
+/** A key may begin with a digit, because plans use addresses as keys. */
 const key = raw`\w[\w./-]*`;
 const comment = raw`#[\t -~${beyond}]*`;
 const lineEnd = raw`(?:\r?\n|$)`;
 const rest = raw` *(?:(?<= )${comment})?${lineEnd}`;
 
-/** Indentation, dash, key, colon with its spaces; then quoted, literal header or plain value; the line break. */
+/** Matches a whole line. The groups are indentation, dash, key, colon, quoted value, literal header and plain value. */
 export const line = new RegExp(
   raw`( *)(- +|-(?=\r?\n|$))?(?:(${key})(:(?: +|(?=\r?\n|$))))?` +
     raw`(?:(${double}|${single})|(\|-?(?=[ \r\n]))|(${plain(inBlock)}))?${rest}`,
   'y',
 );
 
-/** Indentation, dash, key, colon: up to the bracket with which a flow collection begins. */
+/** Matches a line up to the opening bracket of a flow collection. The groups are indentation, dash, key and colon. */
 export const lineToBracket = new RegExp(raw`( *)(- +)?(?:(${key})(: +))?(?=[[{])`, 'y');
 
-/** Behind a flow collection. */
+/** Matches the rest of a line after a flow collection. */
 export const lineRest = new RegExp(rest, 'y');
 
-/** A line without content: blank, or a comment. */
+/** Matches a blank line or a comment line. */
 export const emptyLine = new RegExp(raw` *(?:${comment})?${lineEnd}`, 'y');
 
-/** A scalar within brackets. */
+/** Matches a scalar within brackets. */
 export const flowScalar = new RegExp(`${double}|${single}|${plain(inFlow)}`, 'y');
 
-/** A line of a literal block scalar. */
+/** Matches a line of a literal block scalar. */
 export const printableLine = new RegExp(raw`[\t -~${beyond}]*${lineEnd}`, 'y');
 
-/** The offset behind a pattern at `at`, where it matches. */
+/** Returns the offset after a match of a sticky pattern at `at`, or undefined if there is no match. */
 export function behind(pattern: RegExp, text: string, at: number): number | undefined {
   pattern.lastIndex = at;
   return pattern.test(text) ? pattern.lastIndex : undefined;

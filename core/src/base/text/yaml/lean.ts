@@ -1,10 +1,10 @@
 /**
- * A reader for the usual shapes of YAML, about thirty times as fast as the full parser when it is cold. It
- * knows block maps and lists, plain and quoted scalars on one line, flow collections on one line, and literal
- * block scalars. At anything else it gives up, and the block goes to the full parser: anchors, aliases, tags,
- * tabs, folded scalars, escapes, scalars and flow collections over several lines, `- -`, `? key`, repeated
- * keys, unusual characters in keys, and everything that might be an error. A property test holds the two
- * together: wherever this one answers, the other has no error and the same tree.
+ * Parses ordinary YAML about thirty times as fast as the full parser does before the JIT has warmed up. This "lean
+ * reader" handles block maps and lists, literal block scalars, and scalars and flow collections on one line.
+ *
+ * Any other block is left to the full parser: anchors, aliases, tags, tabs, folded scalars, escapes, multi-line
+ * scalars and flow collections, `- -`, `? key`, repeated keys, unusual characters in keys, and possible errors. A
+ * property test checks that the full parser gives the same tree and no error whenever this reader returns a tree.
  */
 
 import { limits } from '../tree/limits';
@@ -18,25 +18,25 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type OpenMap = Omit<Mutable<MapNode>, 'pairs'> & { readonly pairs: Mutable<Pair>[] };
 type OpenList = Omit<Mutable<SequenceNode>, 'items'> & { readonly items: YamlNode[] };
 
-/** A collection that is still open: lines at its column belong to it. */
+/** An open collection on the reader's stack. Lines at its column belong to it. */
 interface Frame {
   readonly column: number;
   readonly depth: number;
   readonly below: Frame | undefined;
-  /** The pair that it is the value of. */
+  /** The pair whose value this collection is. */
   readonly owner: Mutable<Pair> | undefined;
   readonly map: OpenMap | undefined;
   readonly list: OpenList | undefined;
-  /** Where the last dash or colon ends, while it has no value: deeper lines are its value. */
+  /** The end of the last dash or colon, if it has no value yet. Deeper lines then become its value. */
   pending: number | undefined;
-  /** The keys of a large map, for which looking through the pairs would take too long. */
+  /** The keys of a large map, because a linear search for duplicates would be slow. */
   keys: Set<string> | undefined;
 }
 
 /** The full parser refuses longer keys. */
 const longestKey = 1000;
 
-/** Reads a block that holds one block map or list, or gives up. */
+/** Parses a block that holds one block map or list. Returns undefined if the block needs the full parser. */
 export function readLean(block: Block): MapNode | SequenceNode | undefined {
   return new LeanReader(block).read();
 }
@@ -61,7 +61,7 @@ class LeanReader {
     return this.root;
   }
 
-  /** Reads a line with content; the offset of the next line, or nothing. */
+  /** Reads a line with content. Returns the offset of the next line, or undefined if the line is not supported. */
   private readLine(at: number): number | undefined {
     line.lastIndex = at;
     const whole = line.exec(this.text);
@@ -90,7 +90,7 @@ class LeanReader {
     return behind(lineRest, this.text, value.to);
   }
 
-  /** What stands before the value of a line: opens and closes collections, and adds the key. */
+  /** Reads the part of a line before its value: opens and closes collections, and adds the key. */
   private readHead(
     at: number,
     column: number,
@@ -106,7 +106,7 @@ class LeanReader {
       frame.pending = from + 1;
       from += dash;
       if (key === undefined) return { frame, pair: undefined, valueAt: from };
-      // The key behind the dash opens a map at its own column.
+      // A key after a dash opens a map at the key's column.
       frame = this.openMap(frame, column + dash, from);
       if (frame === undefined) return undefined;
     }
@@ -116,7 +116,7 @@ class LeanReader {
     return { frame, pair, valueAt: pair.key.to + colon };
   }
 
-  /** The collection that a line at this column continues or begins. */
+  /** Returns the collection that a line at this column continues or begins. */
   private frameFor(column: number, isItem: boolean, from: number): Frame | undefined {
     let top = this.top;
     if (top !== undefined && top.column < column) {
@@ -130,7 +130,7 @@ class LeanReader {
       return this.root === undefined ? this.open(undefined, column, isItem, from) : undefined;
     if (top.column !== column) return undefined;
     if (isItem === (top.list !== undefined)) return top;
-    // A list may stand at the column of the key that it belongs to.
+    // A list may have the same indentation as its parent key.
     if (isItem) return top.pending === undefined ? undefined : this.open(top, column, true, from);
     this.close(top);
     const { below } = top;
@@ -175,7 +175,7 @@ class LeanReader {
     return this.top;
   }
 
-  /** Ends a collection: only now its range is known. */
+  /** Closes a collection and sets the end of its range. */
   private close(frame: Frame): void {
     const { map, list, owner, below } = frame;
     this.endItem(frame);
@@ -188,7 +188,7 @@ class LeanReader {
     this.top = below;
   }
 
-  /** A dash that got no value is an empty item. */
+  /** Adds an empty item if the last dash has no value. */
   private endItem({ list, pending }: Frame): void {
     if (list === undefined || pending === undefined) return;
     list.items.push({
@@ -239,9 +239,9 @@ function isRepeated(frame: Frame, pairs: readonly Pair[], text: string): boolean
 }
 
 /**
- * Reads a literal block scalar (`|` or `|-`) for the lean reader. `from` is the place of the `|`, `at` the
- * line below it, `parent` the column that the content must exceed. Gives up at odd indentation and at blank
- * lines that hold more than the indentation.
+ * Reads a literal block scalar (`|` or `|-`). `from` is the offset of the `|`, `at` is the start of the next line,
+ * and `parent` is the column that the content must exceed. Returns undefined for irregular indentation, and for blank
+ * lines that are longer than the indentation.
  */
 function readLiteral(block: Block, from: number, at: number, parent: number): ScalarNode | undefined {
   const { text } = block;

@@ -1,10 +1,10 @@
-/** What a character of a YAML text belongs to, as far as it can be told without parsing. */
+/** The lexical class of a character in a YAML text, as far as it can be determined without parsing. */
 export const Lexical = { structure: 0, quoted: 1, comment: 2, block: 3 } as const;
 
 /**
- * Marks each character of a text as structure (keys, indicators, plain scalars), quoted scalar, comment or
- * block scalar. Made for texts that do not parse: it looks at one line at a time and never fails. A quote
- * that is not closed on its line goes on only over lines that are indented deeper than its own.
+ * Marks each character as structure (keys, indicators, plain scalars), quoted scalar, comment or block scalar. It
+ * works line by line and never fails, so it suits texts with syntax errors. An unclosed quote continues only over
+ * lines that are indented deeper than its first line.
  */
 export function classify(text: string): Uint8Array {
   const marks = new Uint8Array(text.length);
@@ -27,7 +27,7 @@ export function classify(text: string): Uint8Array {
   return marks;
 }
 
-/** The column that the content of a block scalar opened on this line must exceed. */
+/** Returns the column that the content of a block scalar opened on this line must exceed. */
 function parentColumn(text: string, from: number, end: number): number {
   const line = text.slice(from, end);
   const lead = /^ *(?:[-?] +)*/.exec(line)?.[0] ?? '';
@@ -41,7 +41,7 @@ function opensBlockScalar(text: string, marks: Uint8Array, from: number, end: nu
   return /(?:^|[\s:?-][ \t])[|>][-+0-9]{0,2}$/.test(text.slice(Math.max(from, to - 5), to));
 }
 
-/** Marks the line `[from, end)`, and what a quote opened on it takes of the next ones; returns where it ends. */
+/** Marks the line `[from, end)`, and further lines if a quote continues. Returns the end of the last marked line. */
 function markLine(text: string, marks: Uint8Array, from: number, end: number, indent: number): number {
   let lineTo = end;
   let opener = '\n';
@@ -70,10 +70,10 @@ function startsToken(opener: string, before: string): boolean {
   return ':-?'.includes(opener) && /\s/.test(before);
 }
 
-/** How far a closing quote is looked for, so that a text full of open quotes takes no quadratic time. */
+/** How many characters are searched for a closing quote. The limit avoids quadratic time on many unclosed quotes. */
 const longestQuote = 4096;
 
-/** The offset behind the quote that closes the one at `at`, or the end of the line when none does. */
+/** Returns the offset after the quote that closes the quote at `at`, or the end of the line if there is none. */
 function closingQuote(text: string, at: number, indent: number): number {
   const quote = text[at];
   const lineTo = lineEnd(text, at);
@@ -92,7 +92,7 @@ function closingQuote(text: string, at: number, indent: number): number {
   return lineTo;
 }
 
-/** The offset of the line break (or the end of the text) of the line that holds `at`. */
+/** Returns the offset of the line break that ends the line containing `at`, or the end of the text. */
 export function lineEnd(text: string, at: number): number {
   const end = text.indexOf('\n', at);
   return end < 0 ? text.length : end;
@@ -102,20 +102,20 @@ export function lineStart(text: string, at: number): number {
   return at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
 }
 
-/** The number of spaces that the line at `from` begins with. */
+/** Returns the number of leading spaces of the line that starts at `from`. */
 export function indentOf(text: string, from: number, end: number): number {
   let at = from;
   while (at < end && text.charCodeAt(at) === 32) at++;
   return at - from;
 }
 
-/** Returns the offset behind the line break of the line that holds `at`. */
+/** Returns the offset after the line break of the line that contains `at`. */
 export function behindLine(text: string, at: number): number {
   const end = text.indexOf('\n', at);
   return end < 0 ? text.length : end + 1;
 }
 
-/** Says whether the line at `from` is blank or a comment, to go by its first character after the spaces. */
+/** Returns whether the line that starts at `from` is blank or a comment. */
 export function isEmptyLine(text: string, from: number): boolean {
   const code = text.charCodeAt(from + indentOf(text, from, text.length));
   return code === 35 || code === 10 || code === 13 || Number.isNaN(code);

@@ -2,8 +2,8 @@ import { classify, Lexical, lineEnd } from './lexical';
 import type { Repair } from './repair';
 
 /**
- * Characters that a Chinese input method, a word processor or a web page puts where YAML needs an ASCII one,
- * and which to the eye look the same: YAML takes them for ordinary letters.
+ * Matches characters that look like YAML's ASCII syntax but are ordinary letters to YAML. They come from Chinese
+ * input methods, word processors and web pages.
  */
 const lookalike = /[：，、“”‘’＂＇｛｝［］【】＃－–—\u3000\u00a0\u200b\ufeff]/;
 
@@ -33,13 +33,13 @@ const ascii: Readonly<Record<string, string>> = {
   '\ufeff': '',
 };
 
-/** Longer lines are not written by hand, and each candidate costs a look at its line. */
+/** Longer lines are skipped. They are not written by hand, and each candidate costs a scan of its line. */
 const longestLine = 2000;
 
 /**
- * The look-alikes of a text that stand where YAML has an indicator, a quote or white space, each with what
- * was meant. Those inside quotes, comments, block scalars or running text are left alone. Whether a place is
- * really wrong is for the parser to say: see `recover.ts`.
+ * Returns a repair for each look-alike character in the position of a YAML indicator, a quote or white space.
+ * Characters in quotes, comments, block scalars or running text are ignored. The caller parses the repaired text to
+ * decide whether the characters are errors.
  */
 export function findLookalikes(text: string): readonly Repair[] {
   if (!lookalike.test(text)) return [];
@@ -56,7 +56,7 @@ export function findLookalikes(text: string): readonly Repair[] {
 
 function inLine(text: string, marks: Uint8Array, from: number, to: number): readonly Repair[] {
   const found: Repair[] = [];
-  /** The line as it would read with the repairs so far. */
+  /** The line so far, with the repairs applied. */
   let read = '';
   let brackets = 0;
   for (let at = from; at < to; at++) {
@@ -81,7 +81,7 @@ function inLine(text: string, marks: Uint8Array, from: number, to: number): read
   return found;
 }
 
-/** Whether the character is at a place where YAML would act on the ASCII one. `read` is the line before it. */
+/** Returns whether the ASCII character `meant` would be YAML syntax here. `read` is the part of the line before it. */
 function isStructural(meant: string, c: string, read: string, rest: string, brackets: number): boolean {
   switch (meant) {
     case ':':
@@ -119,7 +119,7 @@ function opensQuote(c: string, read: string, rest: string): boolean {
   return startsToken(read) && closing.test(rest);
 }
 
-/** A closing quote: one of its kind is open in what was read, and a value may end here. */
+/** Returns whether a quote closes a value: a quote of the same kind is open in `read`, and a value may end here. */
 function closesQuote(meant: string, read: string, rest: string): boolean {
   const open = read.split(meant).length % 2 === 0;
   return open && /^\s*(?:$|[,，、:：\]}］｝】#＃])/.test(rest);

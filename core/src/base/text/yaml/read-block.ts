@@ -12,8 +12,8 @@ import { editOf, mergeRepairs, type Repair } from './repair';
 import { findTemplates } from './templates';
 
 /**
- * Reads a block of at most one document with the full YAML parser. Where `mend` is set, broken places are
- * mended so that what is around them can be read. Never throws.
+ * Parses a block of at most one document with the full YAML parser. If `mend` is true, syntax errors are repaired so
+ * that the text around them can be read. Never throws.
  */
 export function readBlock(block: Block, mend: boolean): BlockContent {
   const { text } = block;
@@ -52,7 +52,7 @@ function refused(
   return { root: undefined, problems: [{ code, at: { block, from, to: from + 1 }, args }], linked: false };
 }
 
-/** In a template, errors and repeated keys are what its branches look like: one problem stands for all. */
+/** Returns the one problem of a template. It replaces the errors and repeated keys that the template's branches cause. */
 function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProblem {
   const first = templates[0] ?? { from: 0, to: 0 };
   const source = block.text.slice(first.from, first.to);
@@ -61,10 +61,7 @@ function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProb
   return { code: 'yaml/template', at, args: { found, count: templates.length } };
 }
 
-/**
- * Tabs matter only where the parser stumbles: elsewhere they are white space like any other. How wide they were
- * meant is told by what fits the other lines best.
- */
+/** Replaces indenting tabs with spaces if the text has errors. Uses the tab width that leaves the fewest errors. */
 function withTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   if (before.faults.length === 0) return before;
   const all = [2, 4, 8].map((width) => tabRepairs(block.text, width)).filter(({ length }) => length > 0);
@@ -83,7 +80,7 @@ function withTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Att
   return best;
 }
 
-/** The line would stand beside the `key:` before it, and not below. */
+/** Returns whether a repair would indent its line no deeper than the `key:` on the line before. */
 function leavesHead(text: string, { from, text: spaces }: Repair): boolean {
   const start = lineStart(text, from);
   const before = start === 0 ? '' : text.slice(lineStart(text, start - 1), start - 1);
@@ -97,8 +94,8 @@ function tabProblem(block: Block, repair: Repair): SyntaxProblem {
 }
 
 /**
- * Look-alikes are wrong where the text reads better without them, or as well: a full-width colon can leave a
- * line that is valid YAML, but a plain word.
+ * Replaces look-alike characters if that reduces the errors, or if both texts are valid. A line with a full-width
+ * colon can be valid YAML, but it is then a plain word and not a pair.
  */
 function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   const repairs = findLookalikes(block.text);
@@ -118,15 +115,15 @@ function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]
 }
 
 /**
- * Tabs that indent a line on which there is nothing but a comment, or nothing at all. YAML takes them for white
- * space; go-yaml, by which TiUP and kubectl read, refuses the file. It lets them pass behind the indentation of a
- * value that may go on, within brackets, and in a comment below a comment: where that is not certain, nothing is said.
+ * Returns the tabs that indent an empty line or a comment line. YAML allows them, but go-yaml, which TiUP and kubectl
+ * use, rejects the file. go-yaml accepts such tabs after the indentation of a value that may continue, within
+ * brackets, and in a comment below a comment. Doubtful cases are not reported.
  */
 function strayTabs(text: string): readonly Repair[] {
   if (!/^ *\t/m.test(text)) return [];
   const marks = classify(text);
   const found: Repair[] = [];
-  /** Of the last line that holds a key or a value; comments and empty lines do not count. */
+  /** The indentation of the last line that has a key or a value. */
   let indent = 0;
   let brackets = 0;
   let belowComment = true;
@@ -150,7 +147,7 @@ function strayTabs(text: string): readonly Repair[] {
   return found;
 }
 
-/** How many more brackets a line opens than it closes. */
+/** Returns how many more brackets a line opens than it closes. */
 function balance(text: string, marks: Uint8Array, from: number, to: number): number {
   let open = 0;
   for (let at = from; at < to; at++) {

@@ -11,10 +11,9 @@ import { editOf, type Repair, withRepair } from './repair';
 const flowLengthMost = 4096;
 
 /**
- * Mends a block that does not parse, one broken place after the other, until the rest can be read: an open
- * quote or bracket is closed at the end of its line, a missing colon is put behind the head of deeper lines,
- * and what cannot be mended is left out, line by line. Each place is a problem; what the parser says about
- * their consequences is not.
+ * Repairs the syntax errors of a block one at a time, until the rest can be parsed. An open quote or bracket is
+ * closed at the end of its line, a missing colon is added, and a line that cannot be repaired is skipped. Each error
+ * is reported once, without the parser's follow-up errors.
  */
 export function recover(
   block: Block,
@@ -50,7 +49,7 @@ export function recover(
   return { attempt: current, problems };
 }
 
-/** Reads a flow collection as the deployers' decoders do, which do not look at its indentation. */
+/** Parses a flow collection regardless of its indentation, as the decoders of the deployment tools do. */
 function withLooseFlow(block: Block, current: Attempt, start: number): Attempt | undefined {
   const repairs = looseFlowRepairs(current.text, start).map(({ from, text }): Repair => {
     const at = current.original(from);
@@ -62,8 +61,8 @@ function withLooseFlow(block: Block, current: Attempt, start: number): Attempt |
 }
 
 /**
- * The first key of a text that begins deeper than it goes on: the head of these lines is being typed. The parser takes
- * them for the whole document, and everything below for a mistake.
+ * Returns the first key of a text whose first lines are indented but have no parent key, as while that key is being
+ * typed. The parser takes those lines for the whole document, and reports everything below them.
  */
 function strayLead(
   { document, text }: Attempt,
@@ -78,8 +77,8 @@ function strayLead(
 }
 
 /**
- * The keys above the first `-` of a list, deeper than it stands: they belong to an item whose own dash is being typed. The
- * parser takes them for a mapping, and all items below for a mistake.
+ * Returns the first of the keys above a list's first `-` that are indented deeper than the dash. They belong to an
+ * item whose dash is being typed. The parser takes them for a map, and reports all items below them.
  */
 function strayItem(
   { text }: Attempt,
@@ -100,7 +99,7 @@ function strayItem(
   return undefined;
 }
 
-/** The lines from one place to the line of another. */
+/** Returns a repair that skips the lines from the line of `from` up to, but not including, the line of `to`. */
 function leftOutUntil(current: Attempt, from: number, to: number): Repair {
   const first = current.original(lineStart(current.text, from));
   return { from: first, to: Math.max(first, current.original(lineStart(current.text, to))), text: '' };
@@ -108,11 +107,11 @@ function leftOutUntil(current: Attempt, from: number, to: number): Repair {
 
 interface Mended {
   readonly attempt: Attempt;
-  /** Set where the repairs are what the user most likely meant. */
+  /** The repairs, if they are likely what the user meant. */
   readonly repairs: readonly Repair[] | undefined;
 }
 
-/** The first repair after which the parser comes further than this fault; leaving the line out is the last. */
+/** Applies the first repair that gets the parser past the fault. The fallback is to skip the line. */
 function mend(block: Block, current: Attempt, fault: SyntaxFault, start: number): Mended | undefined {
   const lineTo = current.original(lineEnd(current.text, start));
   const apply = (repairs: readonly Repair[]) =>
@@ -126,7 +125,7 @@ function mend(block: Block, current: Attempt, fault: SyntaxFault, start: number)
   return without === undefined ? undefined : { attempt: apply([without]), repairs: undefined };
 }
 
-/** Everything on the line but its list dashes, so that the lines below keep their place. */
+/** Returns a repair that skips a line except for its list dashes, so that the lines below keep their parent. */
 function leftOut(current: Attempt, start: number): Repair | undefined {
   const from = lineStart(current.text, start);
   const line = current.text.slice(from, lineEnd(current.text, start));
@@ -137,7 +136,7 @@ function leftOut(current: Attempt, start: number): Repair | undefined {
   return { from: at, to: Math.max(at, current.original(from + lead + rest.length)), text: '' };
 }
 
-/** Ways to mend a fault, each as the changes that belong together. They add, and repeat nothing of the text. */
+/** Returns the candidate repairs of a fault, each as a group of changes. No change copies any of the user's text. */
 function likelyRepairs(current: Attempt, fault: SyntaxFault, start: number): readonly (readonly Repair[])[] {
   const { text } = current;
   const insert = (at: number, added: string): Repair => {
@@ -174,13 +173,13 @@ function likelyRepairs(current: Attempt, fault: SyntaxFault, start: number): rea
   }
 }
 
-/** The end of what the line says, before white space and a comment. */
+/** Returns the end of a line's content, before trailing white space and a comment. */
 function contentEnd(text: string, at: number): number {
   const line = text.slice(at, lineEnd(text, at));
   return at + line.replace(/\s#.*$/, '').trimEnd().length;
 }
 
-/** The brackets that close what `opened` leaves open; quotes are skipped. */
+/** Returns the brackets that close the unclosed brackets of `opened`. Quoted text is skipped. */
 function closers(opened: string): string {
   const stack: string[] = [];
   for (const [token] of opened.matchAll(/"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{}]/g)) {
@@ -191,7 +190,7 @@ function closers(opened: string): string {
   return stack.reverse().join('');
 }
 
-/** A lone word whose next line belongs below it: the head of a section without its colon. */
+/** Returns whether a line is a lone word with child lines below it, which suggests a key without its colon. */
 function headsDeeperLines(text: string, at: number): boolean {
   const from = lineStart(text, at);
   const end = lineEnd(text, at);
@@ -203,14 +202,14 @@ function headsDeeperLines(text: string, at: number): boolean {
   return below > indent || (below === indent && next[2] !== undefined);
 }
 
-/** Where the fault begins: for what is not closed, where it was opened; else where the parser noticed. */
+/** Returns the start of a fault: the opening character of an unclosed quote or bracket, or else the parser's position. */
 function startOf(fault: SyntaxFault, current: Attempt): number {
   if (fault.reason !== 'unclosed-quote' && fault.reason !== 'unclosed-bracket') return fault.from;
   const open = current.document?.contents;
   return (open && openedAt(open, fault, current.text)) ?? fault.from;
 }
 
-/** The start of the outermost node that ends at or before the fault without its closing character. */
+/** Returns the start of the outermost unclosed node that begins at or before the fault. */
 function openedAt(node: Node, fault: SyntaxFault, text: string): number | undefined {
   const [from, to] = node.range ?? [0, 0];
   if (from > fault.from) return undefined;
@@ -257,7 +256,7 @@ function problemOf(
   return { code: 'yaml/syntax', at, args: { reason: fault.reason, found }, ...change };
 }
 
-/** Tabs in the indentation of lines, each as so many spaces. */
+/** Returns repairs that replace each indenting tab with `width` spaces. */
 export function tabRepairs(text: string, width: number): readonly Repair[] {
   if (!/^ *\t/m.test(text)) return [];
   const marks = classify(text);
@@ -272,9 +271,8 @@ export function tabRepairs(text: string, width: number): readonly Repair[] {
 }
 
 /**
- * A flow collection over several lines whose lines are not indented deeper than its key. YAML 1.2 forbids
- * that, but the deployers' decoders take it, so it is no fault of the file: the repairs indent those lines for
- * the parser. Nothing where the bracket at `start` is not closed.
+ * Returns repairs that indent the lines of a multi-line flow collection deeper than its key. YAML 1.2 requires that,
+ * but the deployment tools do not, so it is not reported. Returns no repairs if the bracket at `start` is not closed.
  */
 function looseFlowRepairs(text: string, start: number): readonly Repair[] {
   const close = closingBracket(text, start);

@@ -2,8 +2,8 @@ import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
 
 /**
- * A change that is made only for reading: what stands at `[from, to)` of a block is read as `text`. Repairs
- * of one block are sorted and do not overlap. The user's file is never touched by them.
+ * A replacement that applies only while parsing: the range `[from, to)` of a block is read as `text`. The repairs of
+ * one block are sorted and do not overlap. They never change the user's file.
  */
 export interface Repair {
   readonly from: number;
@@ -11,14 +11,14 @@ export interface Repair {
   readonly text: string;
 }
 
-/** The same change, offered to the user. */
+/** Converts a repair to an edit that can be offered to the user. */
 export function editOf(block: Block, { from, to, text }: Repair): Edit {
   return { at: { block, from, to }, newText: text };
 }
 
 export interface RepairedText {
   readonly text: string;
-  /** The offset in the original text of an offset in the repaired one. */
+  /** Maps an offset in the repaired text to the offset in the original text. */
   readonly original: (offset: number) => number;
 }
 
@@ -39,7 +39,7 @@ export function applyRepairs(text: string, repairs: readonly Repair[]): Repaired
   return { text: repaired + text.slice(at), original };
 }
 
-/** `repairs` with one more; those that it covers or cuts give way to it. */
+/** Returns `repairs` with one more repair. Repairs that overlap the new repair are dropped. */
 export function withRepair(repairs: readonly Repair[], added: Repair): readonly Repair[] {
   const stays = (other: Repair): boolean => {
     const covered = other.from >= added.from && other.to <= added.to && added.from < added.to;
@@ -49,7 +49,7 @@ export function withRepair(repairs: readonly Repair[], added: Repair): readonly 
   return [...repairs.filter(stays), added].sort((a, b) => a.from - b.from || a.to - b.to);
 }
 
-/** Two lists of repairs as one; where they overlap, those added win. Linear: a file may be all tabs. */
+/** Merges two sorted lists of repairs; `added` wins on overlap. Takes linear time, because a file may be full of tabs. */
 export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]): readonly Repair[] {
   const merged: Repair[] = [];
   let next = 0;
@@ -68,7 +68,7 @@ export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]):
   return [...merged, ...base.slice(next)];
 }
 
-/** Whether one of the sorted repairs overlaps `[from, to)`. */
+/** Returns whether one of the sorted repairs overlaps `[from, to)`. */
 export function isRepaired(repairs: readonly Repair[], from: number, to: number): boolean {
   const found = repairs[countBefore(repairs, (repair) => repair.to <= from)];
   return found !== undefined && found.from < to;

@@ -1,10 +1,13 @@
 import { classify, Lexical, lineEnd, lineStart } from './lexical';
 import type { Repair } from './repair';
 
-/** What a template engine would fill in: Go and Helm `{{ }}`, Jinja `{{ }} {% %} {# #}`, ERB `<% %>`, shell `${NAME}`, Terraform `%{ }`. */
+/**
+ * Matches the start of a template expression: Go and Helm `{{ }}`, Jinja `{{ }} {% %} {# #}`, ERB `<% %>`, shell
+ * `${NAME}` and Terraform `%{ }`.
+ */
 const opener = /\{\{|\{%|\{#|<%|\$\{[A-Za-z_]|%\{~?\s*(?:for|if|else|end)/g;
 
-/** Without one of these there is none, which is nearly always. */
+/** Every template expression starts with one of these strings. */
 const signs = ['{{', '{%', '{#', '<%', '${', '%{'];
 
 /** Returns false if a text surely has no template. This is several times as fast as a search with a pattern. */
@@ -12,12 +15,12 @@ export function mayHaveTemplate(text: string): boolean {
   return signs.some((sign) => text.includes(sign));
 }
 
-/** `true` where a value that is spelled like this is not known before a template engine has run. */
+/** Returns whether a value contains a template expression, so that it is unknown until the template is rendered. */
 export function isTemplate(text: string): boolean {
   return /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]/s.test(text);
 }
 
-/** `true` for a template that repeats or leaves out lines: how many instances it makes, nobody can say. */
+/** Returns whether a text has a template loop or condition, so that its number of instances is unknown. */
 export function isGenerated(text: string): boolean {
   if (!mayHaveTemplate(text)) return false;
   return /\{\{-?\s*(?:range|for|if|else|with|end|block|template)\b|\{%-?\s*\w|<%-?\s*\w|%\{~?\s*(?:for|if)\b/.test(
@@ -25,13 +28,13 @@ export function isGenerated(text: string): boolean {
   );
 }
 
-/** How far the end of an expression may be from its beginning. */
+/** The longest template expression, in characters. */
 const longest = 4096;
 
 /**
- * The template expressions of a text, outside quotes, comments and block scalars, each as the repair that
- * makes the text readable: an expression within a line becomes a word of the same length, so that positions
- * stay; directives (`{% if … %}`) and what stands alone on its line (`{{- end }}`) become blank.
+ * Returns a repair for each template expression outside quotes, comments and block scalars. An expression within a
+ * line becomes a word of the same length, so that positions do not shift. A statement (`{% if … %}`) or an expression
+ * alone on its line (`{{- end }}`) becomes spaces.
  */
 export function findTemplates(text: string): readonly Repair[] {
   if (!mayHaveTemplate(text)) return [];
@@ -51,7 +54,7 @@ export function findTemplates(text: string): readonly Repair[] {
   return repairs;
 }
 
-/** What closes an expression, by its start. All others end with one brace. */
+/** The opening and closing delimiters of expressions. All other expressions end with one brace. */
 const closers = [
   ['{{{', '}}}'],
   ['{{', '}}'],
@@ -66,7 +69,7 @@ function closing(text: string, from: number): number | undefined {
   return at < 0 ? undefined : from + 2 + at + end.length;
 }
 
-/** Whether an expression says nothing on its line: a directive or a comment, or alone on whole lines. */
+/** Returns whether an expression yields no value: it is a statement or a comment, or fills whole lines. */
 function isBlank(text: string, from: number, to: number): boolean {
   const source = text.slice(from, to);
   if (/^(?:\{[%#]|<%[^=]|%\{)/.test(source) || source.includes('\n')) return true;
