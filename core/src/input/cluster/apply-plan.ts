@@ -6,13 +6,13 @@ import { dataDirOf } from './data-dir';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
 
-/** What a plan says of the machines and of their use, in the model's own words. Bytes and cores. */
+/** The hardware, locations and objectives that a plan states, converted to the model's types, in bytes and cores. */
 export interface PlannedHardware {
   readonly version?: Sourced<string>;
   readonly hosts: ReadonlyMap<string, PlannedHost>;
-  /** By component, for what `hosts` does not say. */
+  /** The hardware by component. It is the fallback for values that `hosts` lacks. */
   readonly byRole?: ReadonlyMap<string, PlannedHost>;
-  /** For what neither says. */
+  /** The fallback for values that `hosts` and `byRole` both lack. */
   readonly otherHosts?: PlannedHost;
   readonly replicaRead?: Sourced<string>;
   readonly survive?: SurviveObjective;
@@ -24,7 +24,7 @@ export interface PlannedHost {
   readonly memoryBytes?: Sourced<number>;
   readonly numaNodes?: Sourced<number>;
   readonly disks: readonly PlannedDisk[];
-  /** Stated without a size. It holds for the disks and volumes that have no speed of their own. */
+  /** A disk speed stated without a size. It applies to the disks and volumes that have no speed of their own. */
   readonly diskSpeed?: DiskSpeed;
 }
 
@@ -34,14 +34,14 @@ export interface DiskSpeed {
 }
 
 export interface PlannedDisk extends DiskSpeed {
-  /** Where it is mounted; absent where the plan names only a size. */
+  /** The mount point. Undefined if the plan states only a size. */
   readonly path?: string;
   readonly sizeBytes: Sourced<number>;
 }
 
 /**
- * The cluster with what its plan adds: the places of PD, TiDB and TiProxy, and the hardware of all. PD learns the labels of stores from the
- * stores alone, so that a plan gives them none. A disk that several stores of a machine share is divided among them.
+ * Returns the cluster with the plan's hardware, and with the plan's locations of PD, TiDB and TiProxy. A plan adds no
+ * labels to a store, because PD learns them only from the store. A shared disk is divided among its stores.
  */
 export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
   const stores = groupBy(
@@ -69,7 +69,7 @@ export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
   };
 }
 
-/** What is said of the machine itself, then of its component, then of all: value by value. */
+/** Returns an instance's hardware. Each value comes from its machine's entry, or else its component's, or the default. */
 function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | undefined {
   const own = plan.hosts.get(instance.host?.value ?? instance.id);
   const all = [own, plan.byRole?.get(instance.role), plan.otherHosts].filter((host) => host !== undefined);
@@ -84,7 +84,7 @@ function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | u
   });
 }
 
-/** The disks of the first entry that has some. Each speed comes from the first entry that states it. */
+/** Returns the disks of the first entry that has any. Each speed comes from the first entry that states it. */
 function disksOf(all: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 'diskSpeed'> {
   const sized = all.find(({ disks }) => disks.length > 0);
   const disks = sized?.disks ?? [];
@@ -103,13 +103,13 @@ function missing(instance: Instance, host: PlannedHost): readonly Label[] {
 }
 
 /**
- * The plan tells the machine, the file a limit of the process (`resource_control`, a Pod's limits,
- * `raftstore.capacity`): the process has the smaller of both.
+ * Returns an instance's resources: the smaller of the machine's hardware, from the plan, and the process's limit,
+ * from the file (`resource_control`, a Pod's limits or `raftstore.capacity`).
  */
 function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): Resources {
   const { cpuCores, memoryBytes, numaNodes } = host;
   const disk = diskOf(instance, host, stores);
-  // Where the plan lists no disk, the stores of a machine are taken to share one.
+  // If the plan lists no disk, the stores of a machine are assumed to share one disk.
   const speed = disk ?? dividedSpeed(host.diskSpeed, isStore(instance) ? stores.length : 1);
   const limits = instance.resources;
   const diskBytes = smaller(limits.diskBytes, disk?.part);
@@ -144,7 +144,7 @@ interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly shared?: string;
 }
 
-/** The disk under the data directory, or the machine's only one, shared with the stores that stand on it too. */
+/** Returns an instance's part of the disks under its data directories. Stores on the same disk get equal parts. */
 function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): DiskPart | undefined {
   const [mine, ...more] = mountsOf(instance, host);
   if (mine === undefined) return undefined;
@@ -176,14 +176,14 @@ function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, sharing = 1): Di
   };
 }
 
-/** TiFlash alone takes several directories. Its `storage` lists replace `data_dir`. */
+/** Returns the disks under an instance's data. Only TiFlash can have several; its `storage` lists replace `data_dir`. */
 function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
   const written = storageDirs ?? dataDirOf({ node }) ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
   return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host.disks) ?? []))];
 }
 
-/** The disk with the longest path above a directory, else the first. */
+/** Returns the disk with the longest mount path that contains a directory, or else the first disk. */
 export function mountOf<Disk extends Pick<PlannedDisk, 'path'>>(
   directory: string,
   disks: readonly Disk[],

@@ -1,6 +1,6 @@
 import type { Cluster } from './cluster';
 
-/** Tells the clusters of a file apart: on Kubernetes two may have one name, in two namespaces. */
+/** Returns an id that is unique in a file. It includes the namespace, because Kubernetes clusters may share a name. */
 export function clusterId({ name, kubernetes }: Cluster): string {
   const namespace = kubernetes?.namespace ?? '';
   return namespace === '' ? name : `${namespace}/${name}`;

@@ -9,7 +9,7 @@ import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
 import type { TiflashStatement } from './tiflash-statements';
 
-/** What a file is, by its content. */
+/** The kind of a file, as detected from its content. */
 export type DocumentKind =
   | 'tiup'
   | 'tiup-meta'
@@ -25,38 +25,38 @@ export type DocumentKind =
 
 export type { Label, Role };
 
-/** Hardware that the file or the plan promises; absent where nothing is said. Bytes and cores. */
+/** The hardware that the file or the plan states, in bytes and cores. A field is undefined if neither states it. */
 export interface Resources {
   readonly cpuCores?: Sourced<number>;
   readonly memoryBytes?: Sourced<number>;
   /** What a Pod requests. Its Node has at least this much, and the Pod may use more. */
   readonly requestedCores?: Sourced<number>;
   readonly requestedMemoryBytes?: Sourced<number>;
-  /** The store's part, where several share a disk. */
+  /** The size of the disk. If several stores share the disk, this store's part. */
   readonly diskBytes?: Sourced<number>;
-  /** TiFlash's first disk, where it is so small that `diskBytes` is less than `allBytes` of all its disks. */
+  /** TiFlash's first disk, if it is so small that it limits `diskBytes` to less than `allBytes`, the sum of all disks. */
   readonly smallFirstDisk?: { readonly path: string; readonly sizeBytes: number; readonly allBytes: number };
-  /** Operations and bytes a second that the store's part of the disk does; only a plan tells. */
+  /** The operations and bytes per second of the store's part of the disk. Only a plan states them. */
   readonly diskIops?: Sourced<number>;
   readonly diskBytesPerSecond?: Sourced<number>;
-  /** Names a disk that several stores of a machine share; only a plan tells. */
+  /** The id of a disk that several stores of a machine share. Only a plan states it. */
   readonly sharedDisk?: string;
-  /** Of the machine; only a plan tells. */
+  /** The NUMA nodes, cores and memory of the whole machine. Only a plan states them. */
   readonly numaNodes?: Sourced<number>;
   readonly machineCores?: Sourced<number>;
   readonly machineMemoryBytes?: Sourced<number>;
-  /** The whole disk under the data. Absent for TiFlash on a machine with several, since it may use each. */
+  /** The size of the whole data disk. Undefined for TiFlash on a machine with several disks, since it may use each. */
   readonly machineDiskBytes?: number;
 }
 
-/** What the processes of other clusters take of a machine. */
+/** The resources that the processes of other clusters use on a machine. */
 export interface Tenants {
-  /** Under the load of their plans. */
+  /** The cores that those processes use under the workloads of their plans. */
   readonly busyCores: number;
-  /** Their TiKV, and the block caches of all of those. */
+  /** The number of their TiKV stores, and the total size of those stores' block caches. */
   readonly stores: number;
   readonly cacheBytes: number;
-  /** What they need of the memory without any load, and what they allow themselves. */
+  /** The memory that those processes need when idle, and the sum of their memory limits. */
   readonly memoryBytes: number;
   readonly memoryLimitBytes: number;
 }
@@ -66,50 +66,53 @@ export type TiFlashMode = 'coupled' | 'write' | 'compute';
 /** One process of the cluster. */
 export interface Instance {
   readonly role: Role;
-  /** The section that holds it: `tikv_servers`, `spec.tikv`. */
+  /** The section that lists the instance, such as `tikv_servers` or `spec.tikv`. */
   readonly section?: string;
-  /** `ADDR:PORT` as commands and results name it; on Kubernetes the Pod's name. Unique in the cluster. */
+  /** The id in commands and results: `ADDR:PORT`, or the Pod's name on Kubernetes. Unique in the cluster. */
   readonly id: string;
-  /** Of a Pod whose TidbCluster joins the cluster from another namespace. */
+  /** The namespace of a Pod whose TidbCluster joins the cluster from another namespace. */
   readonly namespace?: string;
-  /** The machine's address as written. Absent on Kubernetes, where Pods have no machine yet. */
+  /** The machine's address as written. Undefined on Kubernetes, because a manifest names no machine. */
   readonly host: Sourced<string> | undefined;
-  /** The port that names it: `port`, `client_port`, `tcp_port`… */
+  /** The port in the instance's id, such as `port`, `client_port` or `tcp_port`. */
   readonly port: Sourced<number> | undefined;
-  /** PD's member name; absent elsewhere. */
+  /** The member name of a PD. Undefined for other roles. */
   readonly name?: Sourced<string>;
   readonly labels: readonly Label[];
-  /** Where the plan says that a TiFlash store is. It fails with that place, but PD does not know of it. */
+  /**
+   * The location that the plan states for a TiFlash store or a Pod. It counts for failures, even if PD has no such
+   * label.
+   */
   readonly plannedDomains?: readonly Label[];
-  /** Labels that stand where the component does not read them (TiFlash's under `config`). */
+  /** Labels in a section that the component does not read, such as TiFlash's under `config`. */
   readonly misplacedLabels: readonly Label[];
   readonly tiflashMode?: TiFlashMode;
   /** The directories of TiFlash's `storage` lists, joined by commas. They replace `data_dir`. */
   readonly storageDirs?: string | undefined;
   readonly resources: Resources;
-  /** The whole item, and the token to underline where no smaller one is meant (the host's value). */
+  /** `place` is the whole item. `head` is the token to underline for the whole instance, such as the host's value. */
   readonly place: Place;
   readonly head: Place;
-  /** The instance's own node and the maps of its configuration, for rules on keys. */
+  /** The instance's YAML node and its configuration maps, for rules that check keys. */
   readonly node: YamlNode | undefined;
   readonly config: YamlNode | undefined;
   readonly learnerConfig?: YamlNode | undefined;
 }
 
-/** PD's replication settings in force. */
+/** PD's effective replication settings. */
 export interface Replication {
   readonly maxReplicas: Sourced<number>;
-  /** Coarse to fine; each level with its own place. */
+  /** The levels from coarse to fine. `locationLabelPlaces` has the place of each level. */
   readonly locationLabels: Sourced<readonly string[]>;
   readonly locationLabelPlaces: readonly Place[];
   readonly isolationLevel: Sourced<string>;
-  /** What stands there, for the rule that says it must be one name and no list. */
+  /** The YAML node of the setting, for the rule that requires one name and not a list. */
   readonly isolationLevelNode?: YamlNode;
   readonly maxStoreDownTimeMs: Sourced<number>;
   readonly lowSpaceRatio: Sourced<number>;
   readonly enablePlacementRules: Sourced<boolean>;
   readonly strictlyMatchLabel: Sourced<boolean>;
-  /** Settings whose values PD does not take, with the default that is counted instead. */
+  /** The settings whose values PD rejects, each with the default that is used instead. */
   readonly refused: readonly RefusedSetting[];
 }
 
@@ -119,7 +122,7 @@ export interface RefusedSetting {
   readonly counted: string;
 }
 
-/** A section of the file (`tikv_servers`, `spec.tikv`), where lenses stand. */
+/** A section of the file, such as `tikv_servers` or `spec.tikv`. Lenses are shown on sections. */
 export interface Section {
   readonly role: Role;
   readonly name: string;
@@ -127,15 +130,15 @@ export interface Section {
   readonly place: Place;
 }
 
-/** Where a cluster lives on Kubernetes, the cluster whose PD it uses instead of one of its own, and its Pods. */
+/** The Kubernetes details of a cluster: its namespace, the cluster whose PD it joins, and its Pods. */
 export interface KubernetesIdentity {
-  /** Empty where the manifest leaves it to `kubectl`. */
+  /** Empty if the manifest leaves the namespace to `kubectl`. */
   readonly namespace: string;
   readonly joins?: { readonly namespace: string; readonly name: Sourced<string> };
   readonly podSets: readonly PodSet[];
-  /** Its TidbMonitors and their like. Only a change looks for them. */
+  /** The TidbMonitors and similar objects that watch the cluster. Only `change` looks them up. */
   readonly monitors?: readonly MapNode[];
-  /** The Pods of its TidbMonitors. They are no nodes of the cluster, and only sizing counts them. */
+  /** The Pods of the cluster's TidbMonitors. They are not nodes of the cluster, and only sizing counts them. */
   readonly prometheus?: readonly MonitorPods[];
 }
 
@@ -150,64 +153,64 @@ export interface ClusterPart {
   readonly path: string;
 }
 
-/** A cluster as the files tell it. `missing` says what a fragment, or a cluster of stores alone, leaves out. */
+/** A cluster as its files describe it. `missing` lists the parts that a fragment or a cluster of only stores lacks. */
 export interface Cluster {
   readonly kind: DocumentKind;
   readonly path: string;
   readonly name: string;
-  /** What TiUP calls the cluster, where a comment or a flag gives it. A topology has no key for it. */
+  /** The cluster's name in TiUP, if a comment or a flag gives it. A topology has no key for the name. */
   readonly tiupName?: string | undefined;
   readonly version: Sourced<string>;
   readonly instances: readonly Instance[];
   readonly replication: Replication;
   readonly sections: readonly Section[];
   /**
-   * The map that holds it (a scale-out file's is its base's, whose settings are in force): for rules on keys
-   * that the model does not carry.
+   * The root map, for rules on keys that the model omits. A scale-out file has the root of its base, whose settings
+   * apply.
    */
   readonly root: YamlNode | undefined;
-  /** A fragment (scale-out without base, overlay): rules on the whole cluster keep silent. */
+  /** True for a part of a cluster, such as an overlay or a scale-out file without a base. Cluster-wide rules skip it. */
   readonly fragment: boolean;
   readonly missing: readonly string[];
   readonly place: Place;
-  /** Where reads go, as `tidb_replica_read` has it; only a plan tells. */
+  /** The value of `tidb_replica_read`. Only a plan states it. */
   readonly replicaRead?: Sourced<string>;
   /** The failure that the cluster must survive, from its plan. */
   readonly survive?: SurviveObjective;
-  /** Only on Kubernetes. */
+  /** Undefined unless the cluster runs on Kubernetes. */
   readonly kubernetes?: KubernetesIdentity;
   readonly parts?: readonly ClusterPart[];
-  /** By the address of each machine that other clusters run on too. */
+  /** The resources that other clusters use on shared machines, by the machine's address. */
   readonly tenants?: ReadonlyMap<string, Tenants>;
-  /** Placement rules and policies that were found beside it. */
+  /** The placement rules and policies from the files beside the cluster. */
   readonly placement?: Placement;
-  /** What SQL files beside it say of TiFlash replicas, in the order of the files. */
+  /** The statements about TiFlash replicas from the SQL files beside the cluster, in the order of the files. */
   readonly tiflashStatements?: readonly TiflashStatement[];
-  /** What dumps say of it while it runs. */
+  /** The running state from the dumps. */
   readonly running?: Running;
-  /** What other output has shown of it, by the comments of an import or by files beside it. */
+  /** The state from other pasted output, which comes from the comments of an import or from files beside the cluster. */
   readonly shown?: Shown | undefined;
 }
 
-/** The state of a cluster, matched with its file. */
+/** The running state of a cluster, matched with the instances of its file. */
 export interface Running {
   readonly state: RunningState;
-  /** The cluster as the file and the plan alone tell it. */
+  /** The cluster as the file and the plan describe it, without the dumps. */
   readonly written: Cluster;
-  /** The store of each instance that PD knows. */
+  /** The store of each instance that PD lists. */
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
-  /** Stores of the file that PD does not know, and those that left it: they hold no Regions. */
+  /** The stores of the file that PD does not list or has removed. They hold no Regions. */
   readonly absent: ReadonlySet<Instance>;
-  /** Stores of PD that the file does not have; the model has them all the same. */
+  /** The stores that PD lists and the file does not. They are added to the model. */
   readonly unlisted: ReadonlySet<Instance>;
 }
 
-/** Stores hold Regions: TiKV and coupled or write TiFlash. Voters live on TiKV alone. */
+/** Returns whether an instance is a TiKV. Only TiKV stores hold voters. */
 export function isTiKV(instance: Instance): boolean {
   return instance.role === 'tikv';
 }
 
-/** Says whether an instance is a TiKV or a TiFlash. */
+/** Returns whether an instance is a TiKV or a TiFlash. */
 export function isStore({ role }: Instance): boolean {
   return role === 'tikv' || role === 'tiflash';
 }

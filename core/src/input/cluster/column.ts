@@ -1,6 +1,6 @@
 type TypedArray = Uint8Array | Uint32Array | Int32Array | Float64Array;
 
-/** Numbers of one kind that come one by one, without a JavaScript array between. */
+/** A growable typed array, which collects numbers without an intermediate JavaScript array. */
 export class Column<A extends TypedArray> {
   length = 0;
   private values: A;
@@ -26,7 +26,7 @@ export class Column<A extends TypedArray> {
     this.values[index] = this.at(index) + value;
   }
 
-  /** What was pushed. It is not copied: room that nothing was written to takes no memory. */
+  /** Returns a view of the pushed values, without copying. Capacity that was never written takes no physical memory. */
   array(): A {
     return this.values.subarray(0, this.length) as A;
   }

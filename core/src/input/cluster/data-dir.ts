@@ -1,12 +1,12 @@
 import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Instance } from './cluster';
 
-/** The `data_dir` as an instance writes it, without TiUP's defaults. Undefined where it has none of its own. */
+/** Returns the `data_dir` that an instance sets itself, without TiUP's defaults, or undefined if it sets none. */
 export function dataDirOf({ node }: Pick<Instance, 'node'>): string | undefined {
   return textAt(asMap(node), 'data_dir');
 }
 
-/** Returns the folders above the data of a machine's stores. None if it is the same for all: they share a disk. */
+/** Returns the parent folders of the stores' data directories. Empty if they are equal (one shared disk) or unknown. */
 export function likelyMounts(stores: readonly Instance[]): string[] {
   const directories = stores.map((store) => dataDirOf(store) ?? '');
   if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];

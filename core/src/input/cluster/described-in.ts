@@ -1,17 +1,17 @@
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster, DocumentKind } from './cluster';
 
-/** The files whose documents describe a cluster, the one that it is named after first. */
+/** Returns the paths of the files that describe a cluster, with the main file first. */
 export function filesOf({ path, parts = [] }: Cluster): string[] {
   return [...new Set([path, ...parts.map((part) => part.path)])];
 }
 
-/** Whether a file describes a cluster, alone or together with others. */
+/** Returns whether a file describes a cluster, alone or together with other files. */
 export function isDescribedIn(cluster: Cluster, path: string): boolean {
   return filesOf(cluster).includes(path);
 }
 
-/** Whether files of a kind hold clusters, or parts of them, and no more than what is said about them. */
+/** Returns whether files of a kind define clusters or parts of clusters, unlike plans and dumps. */
 export function holdsClusters(kind: DocumentKind): boolean {
   return kind.startsWith('tiup') || kind === 'tidbcluster' || kind === 'operator-v2';
 }

@@ -10,9 +10,9 @@ export interface WrittenLabel {
 
 /** A location label of an instance. */
 export interface Label extends WrittenLabel {
-  /** The scalar as written was no string for the deployer (a bare number, `on`). */
+  /** True if the deployment tool does not read the value as a string, as with a bare number or `on`. */
   readonly notString: boolean;
-  /** Where it was found: `server.labels` of `config`, of `learner_config`, of `server_configs`… */
+  /** The source of the label, such as `server.labels` in `config`, `learner_config` or `server_configs`. */
   readonly where: LabelHome;
 }
 

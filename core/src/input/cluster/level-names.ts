@@ -9,8 +9,8 @@ const ranks: readonly (readonly string[])[] = [
 ];
 
 /**
- * How coarse a level is by its name, from 0; absent for names of a user's own. A prefix, as in
- * `topology.kubernetes.io/zone`, does not count. Names of one rank (zone, az, dc) are used in either order.
+ * Returns the rank of a level's name, from 0 for the coarsest, or undefined for a custom name. A prefix, as in
+ * `topology.kubernetes.io/zone`, is ignored. Names of the same rank (zone, az, dc) may be nested in any order.
  */
 export function rankOf(level: string): number | undefined {
   const name = level.slice(level.lastIndexOf('/') + 1).toLowerCase();
@@ -18,22 +18,22 @@ export function rankOf(level: string): number | undefined {
   return rank < 0 ? undefined : rank;
 }
 
-/** A value of the level names one machine, to go by its name. */
+/** Returns whether a level's name suggests that each of its values is one machine. */
 export function isMachineLevel(level: string): boolean {
   return rankOf(level) === ranks.length - 1;
 }
 
-/** The level is that of a zone or a data centre, to go by its name. */
+/** Returns whether a level's name suggests a zone or a data centre. */
 export function isZoneLevel(level: string): boolean {
   return rankOf(level) === 1;
 }
 
-/** The level is finer than a zone, to go by its name. */
+/** Returns whether a level's name suggests a level finer than a zone. */
 export function isWithinZone(level: string): boolean {
   return (rankOf(level) ?? 0) > 1;
 }
 
-/** Expands `zone` to `topology.kubernetes.io/zone`, if exactly one level ends so and none has the short name. */
+/** Expands `zone` to `topology.kubernetes.io/zone`, if exactly one level has that ending and none is named `zone`. */
 export function fullLevelName(name: string, levels: readonly string[]): string {
   const short = name.toLowerCase();
   if (levels.some((level) => level.toLowerCase() === short)) return name;

@@ -5,30 +5,30 @@ import type { Cluster, Instance } from './cluster';
 import { isStore } from './cluster';
 
 /**
- * The value of a label on an instance: the key is looked up without case and the first match wins, as PD does;
- * empty where there is none.
+ * Returns the value of an instance's label, or '' if it has none. As in PD, the key's case is ignored and the first
+ * match wins.
  */
 export function labelValue(instance: Instance, key: string): string {
   const wanted = key.toLowerCase();
-  // Most keys differ in length.
+  // Compare the lengths first, which rules out most keys.
   const found = instance.labels.find(
     (label) => label.key.length === key.length && label.key.toLowerCase() === wanted,
   );
   return found?.value ?? '';
 }
 
-/** Where an instance stands; `undefined` values where nothing says it. */
+/** The location of an instance. A value is undefined if no label states it. */
 export interface Standing {
-  /** The machine's address; on Kubernetes, where Pods have none yet, the Pod's own name. */
+  /** The machine's address. On Kubernetes it is the Pod's name, because a manifest names no machine. */
   readonly machine: string;
   readonly location: readonly (string | undefined)[];
-  /** The value of any label: its own, else that of a store on the same machine. */
+  /** Returns the value of a label on the instance, or else on a store on the same machine. */
   readonly value: (key: string) => string | undefined;
 }
 
 /**
- * Where an instance stands: by its own labels, else by those of a store on the same address. A PD or TiDB that
- * shares no machine with a labelled store has no known zone.
+ * Returns the location of an instance, from its own labels or else from a store on the same machine. A PD or TiDB
+ * that shares no machine with a labelled store has no known zone.
  */
 export function standingOf(
   instance: Instance,
@@ -46,7 +46,7 @@ export function standingOf(
   return { machine, location: levels.map(value), value };
 }
 
-/** Where every instance stands. */
+/** Returns the location of every instance of a cluster. */
 export const standings = remembered(
   ({ instances, replication }: Cluster): ReadonlyMap<Instance, Standing> => {
     const levels = replication.locationLabels.value;
@@ -59,7 +59,10 @@ export const standings = remembered(
   },
 );
 
-/** The whole path of a domain, coarse to fine: `zone=z1/host=h2`. Levels without a value are left out. */
+/**
+ * Returns the path of a failure domain from coarse to fine, such as `zone=z1/host=h2`. Levels without a value are
+ * omitted.
+ */
 export function domainPath(
   levels: readonly string[],
   standing: Standing | undefined,
@@ -75,7 +78,10 @@ export function domainPath(
     .join('/');
 }
 
-/** How results name the loss of one process: `store=10.0.0.1:20160`, `pd=pd-1`, `tidb=10.0.0.1:4000`. */
+/**
+ * Returns the name that results use for the loss of one process: `store=10.0.0.1:20160`, `pd=pd-1`,
+ * `tidb=10.0.0.1:4000`.
+ */
 export function processDomain(role: Role, id: string, name = id): string {
   if (role === 'tikv' || role === 'tiflash') return `store=${id}`;
   return `${role}=${role === 'pd' ? name : id}`;

@@ -1,44 +1,44 @@
-/** Placement rules and policies as files give them: PD's own rule, with the places that say it. */
+/** Defines placement rules and policies as they are read from files: PD's rule, with the places of its parts. */
 
 import type { Place } from '../../base/text/tree/node';
 import type { Rule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
 
-/** A word with the place where it stands. */
+/** A word with its place in a file. */
 export interface PlacedWord {
   readonly text: string;
   readonly at: Place;
 }
 
-/** A key or a value of a label, wherever rules or policies say it, those that PD or TiDB would refuse too. */
+/** A label key or value that a rule or a policy mentions, even if PD or TiDB would reject that rule or policy. */
 export interface LabelWord {
   readonly kind: 'label-key' | 'label-value';
   readonly text: string;
-  /** The key of a value. */
+  /** The key that a value belongs to. */
   readonly of?: string;
-  /** Where an option implies a key that is not written, the option. */
+  /** The place of the word. For a key that an option only implies, the place of that option. */
   readonly at: Place;
-  /** Part of a string in SQL: quotes of its own would end that. */
+  /** True if the word is inside an SQL string, so that a replacement must not add quotes. */
   readonly bare?: true;
 }
 
-/** Where the parts of a constraint stand; `values` in the order of the constraint's own. */
+/** The places of a constraint's parts. `values` has the same order as the constraint's values. */
 export interface ConstraintPlaces {
   readonly at: Place;
   readonly key: Place;
   readonly values: readonly Place[];
 }
 
-/** A rule that PD could take, and where it is said. */
+/** A rule that PD would accept, with its places. */
 export interface WrittenRule {
   readonly rule: Rule;
-  /** The token that names it: the id, the option of a policy. */
+  /** The token that names the rule: its id, or the option of a policy. */
   readonly at: Place;
   readonly countAt: Place;
   /** In the order of `rule.labelConstraints`. */
   readonly constraints: readonly ConstraintPlaces[];
   /** In the order of `rule.locationLabels`. */
   readonly locationLabels: readonly Place[];
-  /** Its keys that are not encoded: PD refuses them, unless its `key-type` is raw. */
+  /** The rule's range keys that are not encoded. PD rejects them unless its `key-type` is raw. */
   readonly bareKeys?: readonly PlacedWord[];
 }
 
@@ -48,14 +48,14 @@ export interface WrittenGroup {
 }
 
 /**
- * What a file of rules is: a list that is added to PD's own, bundles (one replaces its group, a list of them
- * replaces everything), or groups alone.
+ * The shape of a rule file. `rules` are added to PD's rules. A `bundle` replaces its group, and `bundles` replace all
+ * groups. `groups` has only the settings of groups.
  */
 export type RuleFileShape = 'rules' | 'bundle' | 'bundles' | 'groups';
 
 export interface RuleFile {
   readonly path: string;
-  /** Of `--state`: all that PD holds. */
+  /** True if the file comes from `--state`, so that it has all of PD's rules. */
   readonly isDump?: true;
   readonly shape: RuleFileShape;
   readonly rules: readonly WrittenRule[];
@@ -63,36 +63,36 @@ export interface RuleFile {
   readonly words: readonly LabelWord[];
 }
 
-/** A policy of SQL with the rules that TiDB gives PD for each table that it is attached to. */
+/** An SQL placement policy, with the rules that TiDB sends to PD for each table that uses the policy. */
 export interface PlacementPolicy {
   readonly name: string;
   readonly at: Place;
   readonly rules: readonly WrittenRule[];
-  /** Tables that the file gives it as a whole, without their databases. */
+  /** The names of the tables that the file attaches the policy to as a whole, without their databases. */
   readonly tables: readonly string[];
-  /** `SURVIVAL_PREFERENCES`, coarse to fine: the location labels of all its rules. */
+  /** The `SURVIVAL_PREFERENCES`, coarse to fine. They are the location labels of all the policy's rules. */
   readonly survivalPreferences: readonly PlacedWord[];
 
-  /** The empty place behind its last option. */
+  /** The empty place after the policy's last option. */
   readonly end: Place;
 }
 
-/** What a policy can be given to. `name` is as written, with or without its database. */
+/** An object that a policy can be attached to. `name` is as written, with or without its database. */
 export interface PolicyTarget {
   readonly kind: 'TABLE' | 'DATABASE' | 'RANGE';
   readonly name: string;
-  /** Those of `name`, where one has a dot of its own. */
+  /** The parts of `name`, if one of them contains a dot. */
   readonly parts?: readonly string[];
   readonly partition?: string;
 }
 
-/** `PLACEMENT POLICY = p`; `policy` is undefined for `DEFAULT`. */
+/** A `PLACEMENT POLICY = p` clause. `policy` is undefined for `DEFAULT`. */
 export interface Attachment {
   readonly policy: PlacedWord | undefined;
   readonly target: PolicyTarget | undefined;
 }
 
-/** All that was found beside a cluster. */
+/** All placement rules and policies in the files beside a cluster. */
 export interface Placement {
   readonly ruleFiles: readonly RuleFile[];
   readonly policies: readonly PlacementPolicy[];

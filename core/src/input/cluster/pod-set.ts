@@ -1,30 +1,30 @@
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 
-/** Pods of one description: a component of a TidbCluster, a group of TiDB Operator v2. */
+/** A set of identical Pods: a component of a TidbCluster, or a group of TiDB Operator v2. */
 export interface PodSet {
   readonly role: Role;
-  /** As its manifest calls it: `spec.tikv`, `TiKVGroup kv`. */
+  /** The name in the manifest, such as `spec.tikv` or `TiKVGroup kv`. */
   readonly name: string;
   /** The ids of its instances. */
   readonly instances: readonly string[];
-  /** Where their number stands, else the token that names the set. */
+  /** The place of the replica count, or else of the token that names the set. */
   readonly countAt: Place;
   /** The token that names the set. */
   readonly head: Place;
-  /** What describes the Pods: `spec.tikv`, or a group's `spec.template.spec`. */
+  /** The map that describes the Pods: `spec.tikv`, or a group's `spec.template.spec`. */
   readonly pods: MapNode;
-  /** The `spec` around it, whose settings hold where `pods` has none. */
+  /** The enclosing `spec`. Its settings are the fallback for those that `pods` lacks. */
   readonly spec: MapNode;
   readonly scheduling: Scheduling;
   readonly container: Container;
-  /** As the instances have it, and also where their number is not known. */
+  /** The configuration of the Pods. It is present even if the number of Pods is unknown. */
   readonly config: MapNode | undefined;
-  /** TiFlash alone. */
+  /** The learner's configuration. Only TiFlash has one. */
   readonly learnerConfig: MapNode | undefined;
 }
 
-/** The amounts that the server's container gets, as they are written. In TiDB Operator v2 one value may be both. */
+/** The requests and limits of the server's container, as written. In TiDB Operator v2, one value may be both. */
 export interface Container {
   readonly requests: Amounts;
   readonly limits: Amounts;
@@ -34,37 +34,37 @@ export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>
 
 /** What a manifest asks of Kubernetes' scheduler for the Pods of a set. */
 export interface Scheduling {
-  /** The Node labels that the Pods are spread over, and none may be broken. */
+  /** The strict spread constraints, which name the Node labels that the Pods are spread over. */
   readonly spread: readonly Spread[];
-  /** The Pods avoid one another in another way: anti-affinity, or tidb-scheduler. */
+  /** True if anti-affinity or tidb-scheduler keeps the Pods apart. */
   readonly apart: boolean;
-  /** A required anti-affinity picks these Pods, so no two of them share a Node. */
+  /** True if a required anti-affinity selects these Pods, so that no two of them share a Node. */
   readonly mustBeApart: boolean;
-  /** What the Pods avoid one another by, where anti-affinity picks them. */
+  /** The topology keys of the anti-affinity terms that select these Pods. */
   readonly avoided?: readonly TopologyKey[];
-  /** They do so by a wish alone, which Kubernetes drops where Nodes are short. */
+  /** The place of the anti-affinity if it is only preferred. Kubernetes ignores it when Nodes are scarce. */
   readonly wish?: Place;
-  /** Anti-affinity whose selector picks none of these Pods, where nothing else keeps them apart. */
+  /** The place of an anti-affinity that selects none of these Pods, if nothing else keeps them apart. */
   readonly stray?: Place;
-  /** The zones that they may run in, where the manifest names them. */
+  /** The zones that the Pods may run in, if the manifest names them. */
   readonly zones?: Zones;
 }
 
-/** The Node label that makes the places. */
+/** The Node label whose values define the domains of a constraint. */
 export interface TopologyKey {
   readonly topologyKey: string;
   readonly at: Place;
 }
 
 export interface Spread extends TopologyKey {
-  /** By how many Pods two places may differ. */
+  /** The largest allowed difference in the number of Pods between two domains. */
   readonly maxSkew: number;
 }
 
 export interface Zones {
   readonly at: Place;
   readonly values: readonly Zone[];
-  /** The Pods are spread over them evenly, or by the weights, and not as the scheduler likes. */
+  /** True if the Pods are spread over the zones evenly or by weight. Otherwise the scheduler may choose freely. */
   readonly even: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What dumps tell of a cluster that runs, in the model's words. */
+/** Defines the state of a running cluster, as it is read from dumps. */
 
 import type { LongText } from '../../base/text/tree/long-text';
 import type { MapNode, Place } from '../../base/text/tree/node';
@@ -6,13 +6,13 @@ import type { NodeState } from '../../engines/placement/model/store';
 import type { Label } from './label';
 import type { Sourced } from './source';
 
-/** As PD names it: `Disconnected` after 20 s without a heartbeat, `Down` after `max-store-down-time`. */
+/** PD's state of a store. It is `Disconnected` after 20 s without a heartbeat, and `Down` after `max-store-down-time`. */
 export type RunningStoreState = 'Up' | 'Offline' | 'Tombstone' | 'Disconnected' | 'Down';
 
-/** What the store's heartbeat and PD's books say beyond counts and sizes on disk; a dump of an old version has less. */
+/** Further status fields of a store, from its heartbeat and PD's records. Dumps of old versions lack some of them. */
 export interface RunningStatus {
   readonly nodeState?: NodeState;
-  /** Since 1970. */
+  /** The time of the last heartbeat, in milliseconds since 1970. */
   readonly heartbeatMs?: number;
   readonly leaderSizeMib?: number;
   readonly regionSizeMib?: number;
@@ -27,7 +27,7 @@ export interface RunningStatus {
   readonly isBusy?: boolean;
 }
 
-/** A store as PD knows it. Bytes. */
+/** A store as PD reports it. Sizes are in bytes. */
 export interface RunningStore {
   readonly id: number;
   readonly address: string;
@@ -41,12 +41,12 @@ export interface RunningStore {
   readonly leaders?: number;
   readonly regions?: number;
   readonly status: RunningStatus;
-  /** The address, its value. */
+  /** The place of the address's value. */
   readonly at: Place;
   readonly stateAt: Place;
 }
 
-/** What a peer is to its Raft group: in a joint consensus it votes in one of two configurations. */
+/** The roles of a peer. `incoming` and `demoting` peers vote in only one of the two configurations of a joint consensus. */
 export const peerRoles = ['voter', 'learner', 'incoming', 'demoting', 'witness'] as const;
 export type PeerRole = (typeof peerRoles)[number];
 
@@ -54,21 +54,21 @@ export type PeerRole = (typeof peerRoles)[number];
 export interface RunningRegions {
   readonly count: number;
   readonly ids: Float64Array;
-  /** The dump, and where each Region's object begins in it, for what is not kept here. */
+  /** The text of the dump and the offset of each Region's object in it, for reading fields that are not stored here. */
   readonly text: LongText;
   readonly offsets: Float64Array;
-  /** Peers of Region r stand at `starts[r]` to `starts[r + 1]`. */
+  /** The peers of Region r have the indexes from `starts[r]` up to, but not including, `starts[r + 1]`. */
   readonly starts: Uint32Array;
-  /** The store's id of each peer, and the index of its role in `peerRoles`. */
+  /** The store id of each peer, and the index of its role in `peerRoles`. */
   readonly stores: Float64Array;
   readonly roles: Uint8Array;
   readonly place: Place;
 }
 
-/** A PD member as PD knows it. */
+/** A PD member as PD reports it. */
 export interface RunningMember {
   readonly name: string;
-  /** `10.0.1.1:2379`, of its first client URL. */
+  /** The host and port of the member's first client URL, such as `10.0.1.1:2379`. */
   readonly address: string;
   /** Only `pd-ctl health` gives it. */
   readonly isHealthy?: boolean;
@@ -77,21 +77,21 @@ export interface RunningMember {
   readonly at: Place;
 }
 
-/** Everything that the dumps at hand say; what no dump says is absent. */
+/** The combined content of the dumps. A field is undefined if no dump provides it. */
 export interface RunningState {
   readonly stores?: readonly RunningStore[];
-  /** `config show`: sections by their names. */
+  /** The output of `config show`, as a map of sections. */
   readonly config?: MapNode;
   readonly members?: readonly RunningMember[];
-  /** The name of the member that leads. */
+  /** The name of the PD leader. */
   readonly leader?: string;
   readonly regions?: RunningRegions;
-  /** Names such as `balance-leader-scheduler`. */
+  /** The names of the paused schedulers, such as `balance-leader-scheduler`. */
   readonly pausedSchedulers?: readonly string[];
   /** The store ids in a scheduler's own configuration, by its type. */
   readonly schedulerStores?: Readonly<Record<string, readonly number[] | undefined>>;
-  /** PD's reply that placement rules are disabled. */
+  /** The place of PD's reply that placement rules are disabled. */
   readonly rulesOff?: Place;
-  /** Where findings on the dumps as a whole stand. */
+  /** The place for findings about the dumps as a whole. */
   readonly place: Place;
 }

@@ -1,10 +1,10 @@
-/** Which stores share a disk: it is one room for all of them, and PD sees its free part from each. */
+/** Finds the stores that share a disk. They compete for its space, and each reports the same free space to PD. */
 import type { Instance } from './cluster';
 import type { RunningStore } from './running';
 
 type RunningOf = (instance: Instance) => RunningStore | undefined;
 
-/** For each store the index of the first that stands on its disk. */
+/** Returns, for each store, the index of the first store on the same disk. */
 export function disksOf(instances: readonly Instance[], runningOf: RunningOf): readonly number[] {
   const onMachine = new Map<string, readonly number[]>();
   return instances.map((instance, at) => {
@@ -23,12 +23,12 @@ function isOneDisk(a: Instance, b: Instance | undefined, runningOf: RunningOf): 
   return disk !== undefined && disk === b.resources.sharedDisk;
 }
 
-/** Both report the same free room, and more of the disk is gone than one of them holds. */
+/** Returns whether two stores report the same capacity and free space, and the used space covers the data of both. */
 function reportsOneDisk(a: RunningStore, b: RunningStore): boolean {
   const [capacity, available] = [a.capacityBytes?.value, a.availableBytes?.value];
   if (capacity === undefined || available === undefined || capacity !== b.capacityBytes?.value) return false;
   const differs = Math.abs(available - (b.availableBytes?.value ?? 0)) > capacity / 100;
   const held = (a.usedBytes?.value ?? 0) + (b.usedBytes?.value ?? 0);
-  // A file system keeps a little for itself.
+  // The factor allows for the small overhead of a file system.
   return !differs && held > 0 && capacity - available >= held * 0.98;
 }

@@ -1,9 +1,9 @@
-/** What pasted output has shown of a running cluster besides PD's dumps, and what it has not. */
+/** Defines what pasted output other than PD's dumps has shown of a running cluster, and what is still unknown. */
 
 import type { Place } from '../../base/text/tree/node';
 import type { RunningStoreState } from './running';
 
-/** What an import may not have seen, by the words of the comment `# regionwise: unknown=…`. */
+/** The facts that an import may lack, as the comment `# regionwise: unknown=…` names them. */
 export const unseenWords = [
   'max-replicas',
   'location-labels',
@@ -17,23 +17,23 @@ export type Unseen = (typeof unseenWords)[number];
 /** A node that is not up. */
 export interface ShownState {
   readonly state: RunningStoreState;
-  /** As the output has it: `Pending Offline`, `CrashLoopBackOff`. */
+  /** The state as the output spells it, such as `Pending Offline` or `CrashLoopBackOff`. */
   readonly word: string;
-  /** The comment, or the file that shows it. */
+  /** The place of the comment or the output that shows the state. */
   readonly at: Place;
 }
 
 export interface Shown {
   readonly unseen: ReadonlySet<Unseen>;
-  /** The components of which the state of every node was seen. */
+  /** The components for which the output shows the state of every node. */
   readonly seenRoles: ReadonlySet<string>;
-  /** By the id of the instance. */
+  /** The states by instance id. */
   readonly states: ReadonlyMap<string, ShownState>;
-  /** The id of the PD member that leads. */
+  /** The id of the PD leader. */
   readonly pdLeader?: string | undefined;
 }
 
-/** The state that a word of TiUP, PD or Kubernetes stands for. Undefined where the program could not find it out. */
+/** Converts a status word of TiUP, PD or Kubernetes to a state. Returns undefined if the word means "unknown". */
 export function stateOfWord(word: string | undefined): RunningStoreState | undefined {
   if (word === undefined || /^(?:|-|n\/a)$/i.test(word)) return undefined;
   if (/^(?:up|serving|preparing|running|healthy|active)/i.test(word)) return 'Up';
@@ -51,12 +51,12 @@ const bestFirst: readonly (RunningStoreState | undefined)[] = [
   'Tombstone',
 ];
 
-/** Where two sources differ, the worse state counts: the other source may be older, or may not see the fault. */
+/** Returns whether `state` is worse than `other`. The worse state wins, as a source may be outdated or miss a fault. */
 export function isWorse(state: RunningStoreState | undefined, other: RunningStoreState | undefined): boolean {
   return bestFirst.indexOf(state) > bestFirst.indexOf(other);
 }
 
-/** A node in such a state serves nothing. */
+/** Returns whether a node in this state serves no requests. */
 export function isDownState(state: RunningStoreState | undefined): boolean {
   return state === 'Down' || state === 'Disconnected';
 }

@@ -1,9 +1,9 @@
 import type { Place } from '../../base/text/tree/node';
 
-/** Where a value comes from, nearest first. */
+/** The source of a value, from the most specific to the least. */
 export type Origin = 'file' | 'global' | 'plan' | 'state' | 'directive' | 'setting' | 'default' | 'derived';
 
-/** A value that knows its source. `at` is absent where no text says it (defaults). */
+/** A value with its source. `at` is undefined if no file states the value, as for a default. */
 export interface Sourced<T> {
   readonly value: T;
   readonly origin: Origin;

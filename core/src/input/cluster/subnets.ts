@@ -9,7 +9,7 @@ import { type Standing, standings } from './location';
 /** Values of location labels by their keys, coarse to fine. */
 export type Location = ReadonlyMap<string, string>;
 
-/** Returns `10.0.1` for the host `10.0.1.5`, and nothing for a name or an IPv6 address. */
+/** Returns `10.0.1` for the host `10.0.1.5`, and undefined for a name or an IPv6 address. */
 export function subnetOf({ host }: Instance): string | undefined {
   return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host?.value ?? '')?.[1];
 }
@@ -25,8 +25,8 @@ export function statedValue(
 }
 
 /**
- * Returns the labels that the `stores` of one subnet share, down to the first level on which they differ. A subnet that has
- * all `storeCount` stores of the cluster suggests nothing.
+ * Returns the labels that the `stores` of one subnet share, down to the first level on which they differ. Returns no
+ * labels if the subnet has all `storeCount` stores of the cluster.
  */
 export function sharedLocation(
   stores: readonly Instance[],
@@ -50,7 +50,7 @@ function isSame(one: string | undefined, other: string): boolean {
   return one === other || one?.toLowerCase() === other.toLowerCase();
 }
 
-/** Returns the labels that each machine lacks and its subnet suggests, by its address. A stated label that disagrees rules them out. */
+/** Returns the missing labels that each machine's subnet suggests, by address. Skips a machine with a conflicting label. */
 export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<string, Location> => {
   const where = standings(cluster);
   const levels = cluster.replication.locationLabels.value;

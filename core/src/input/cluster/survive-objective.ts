@@ -1,12 +1,12 @@
-/** `objectives.survive` of a plan, parsed once. */
+/** Defines the parsed form of a plan's `objectives.survive`. */
 
 import { isMachineLevel } from './level-names';
 import type { Sourced } from './source';
 
-/** Any one unit of this kind may fail: none, a process, a machine, or a domain of a location label such as `zone`. */
+/** The unit whose loss the cluster must survive: none, a process, a machine, or a failure domain such as a zone. */
 export type FailureUnit = 'nothing' | 'process' | 'machine' | 'domain';
 
-/** `value` is the name of the level, as `survive --require` takes it. */
+/** A level of failure. `value` is its name, as `survive --require` accepts it. */
 export interface SurviveLevel {
   readonly value: string;
   readonly unit: FailureUnit;
@@ -14,7 +14,7 @@ export interface SurviveLevel {
 
 export type SurviveObjective = SurviveLevel & Sourced<string>;
 
-/** Reads `none`, `store`, a name for machines such as `host`, or a label's key. Case does not count. */
+/** Parses `none`, `store`, a name for machines such as `host`, or a label's key. Ignores case. */
 export function surviveLevel(name: string): SurviveLevel {
   const word = name.toLowerCase();
   if (word === 'none') return { value: word, unit: 'nothing' };
@@ -22,12 +22,12 @@ export function surviveLevel(name: string): SurviveLevel {
   return { value: name, unit: isMachineLevel(name) ? 'machine' : 'domain' };
 }
 
-/** What may fail where the plan does not say. */
+/** The failure to survive if the plan states none. */
 export const unstatedSurvival = {
-  /** Sizing keeps room for one store. */
+  /** Sizing leaves room for the loss of one store. */
   capacity: surviveLevel('store'),
-  /** `design` builds for one machine, and `rto` and `rpo` are judged for it. */
+  /** `design` plans for the loss of one machine, and `rto` and `rpo` are judged for that loss. */
   machines: surviveLevel('host'),
-  /** No file says which Pods share a Node. */
+  /** On Kubernetes the default is one store, because no file says which Pods share a Node. */
   pods: surviveLevel('store'),
 } as const;

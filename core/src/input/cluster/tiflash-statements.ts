@@ -4,12 +4,12 @@ import type { Place } from '../../base/text/tree/node';
 import type { PlacedWord } from './placement';
 
 export interface SqlTableName {
-  /** Undefined where neither the statement nor a USE names it. */
+  /** Undefined if neither the statement nor a USE names the database. */
   readonly database: string | undefined;
   readonly table: string;
 }
 
-/** `SET TIFLASH REPLICA count LOCATION LABELS …`. The table `*` stands for all that ALTER DATABASE reaches. */
+/** A `SET TIFLASH REPLICA count LOCATION LABELS …` clause. The table `*` means all tables that ALTER DATABASE affects. */
 export interface SetReplicas {
   readonly kind: 'table' | 'database';
   readonly name: SqlTableName;
@@ -18,14 +18,14 @@ export interface SetReplicas {
   readonly labels: readonly PlacedWord[];
 }
 
-/** A renamed table is created like its old self, which is then dropped. */
+/** A statement that affects TiFlash replicas. A rename is represented as a `create` with `like`, and then a `drop`. */
 export type TiflashStatement =
   | SetReplicas
   | {
       readonly kind: 'create';
       readonly name: SqlTableName;
       readonly like?: SqlTableName | undefined;
-      /** `IF NOT EXISTS`. */
+      /** True for `IF NOT EXISTS`. */
       readonly isOptional?: boolean;
     }
   | { readonly kind: 'drop'; readonly name: SqlTableName };
