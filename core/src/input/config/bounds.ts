@@ -1,4 +1,4 @@
-/** Bounds of values as the catalogue writes them. */
+/** Checks and prints the bounds that the settings catalogue gives for a value. */
 
 import { atLeast } from '../../base/facts/versions';
 import { composed, type Template, translate } from '../../base/messages/message';
@@ -9,7 +9,7 @@ import { amountOfText } from './value';
 
 type Bound = number | string | undefined;
 
-/** Whether an amount keeps the bounds of its key. Bounds that depend on the machine are not judged. */
+/** Returns whether an amount is within the bounds of its key. Bounds that depend on the machine are not checked. */
 export function isWithin(amount: number, key: ConfigKey, config: ConfigMap): boolean {
   if (key.boundedSince !== undefined && !atLeast(config.version, key.boundedSince)) return true;
   return keeps(amount, key.min, 'min', key, config) && keeps(amount, key.max, 'max', key, config);
@@ -31,7 +31,7 @@ function keeps(
   return side === 'min' ? amount > limit : amount < limit;
 }
 
-/** `1 … 16384`, `≥ 10ms or 0`: the bounds for a sentence. */
+/** Returns the bounds as text for a sentence, such as `1 … 16384` or `≥ 10ms or 0`. */
 export function boundsText({ min, max }: Pick<ConfigKey, 'min' | 'max'>): Template {
   return composed((language) => {
     const inLanguage = (bound: Bound) =>

@@ -1,10 +1,10 @@
-/** The maps that configure a component, whatever deploys it. */
+/** Finds the maps that configure a component, for TiUP and for TiDB Operator. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../cluster/cluster';
 
-/** Those of single instances first, then the one that all share; each once. */
+/** Returns a component's configuration maps without duplicates: those of single instances, and then the shared map. */
 export function componentMaps(
   cluster: Cluster,
   role: Role,
@@ -14,7 +14,7 @@ export function componentMaps(
   return [...new Set(maps)].filter((map) => map !== undefined);
 }
 
-/** `server_configs.<component>` of TiUP. */
+/** Returns `server_configs.<component>` of a TiUP topology. */
 export function sharedConfig(cluster: Cluster, component: string): MapNode | undefined {
   return mapAt(asMap(cluster.root), 'server_configs', component);
 }

@@ -1,4 +1,4 @@
-/** What hovers and completion tell of a configuration key: plain data, to be put in words by the door. */
+/** Collects the facts about a configuration key for hovers and completion. The editor code turns them into text. */
 
 import { present } from '../../base/collections/present';
 import { parseVersion } from '../../base/facts/versions';
@@ -22,29 +22,29 @@ export interface ConfigHelp {
   readonly component: ConfigComponent;
   readonly key: string;
   readonly type: ConfigType;
-  /** What it does; absent for settings that are named only. */
+  /** What the setting does. Undefined if the catalogue has only its name. */
   readonly meaning?: Template;
-  /** The default of the version; null where it is made at the start: see `derived`. */
+  /** The default in this version. Null if the server computes it at start-up, as `derived` explains. */
   readonly fallback: ConfigDefault;
   readonly derived?: Template;
   readonly unit?: Template;
-  /** `1 … 16384`. */
+  /** The bounds as text, such as `1 … 16384`. */
   readonly bounds?: Template;
   readonly allowed?: readonly string[];
   readonly since?: string;
   readonly deprecated?: string;
   readonly removed?: string;
   readonly replacedBy?: Template;
-  /** Absent where the version is not known. */
+  /** Undefined if the version is unknown. */
   readonly presence?: Presence;
-  /** How it changes. Absent in a list of candidates, which has to be quick. */
+  /** How a change of the setting takes effect. Omitted for completion candidates, to keep completion fast. */
   readonly change?: SettingClass | undefined;
-  /** PD reads it from the file only when the cluster is created. */
+  /** True if PD reads the setting from the file only when the cluster is created. */
   readonly persisted: boolean;
   readonly hidden: boolean;
 }
 
-/** Everything known of a key in a version; nothing for keys that are not in the catalogue. */
+/** Returns the help for a key in a version, or undefined if the key is not in the catalogue. */
 export function configHelp(
   component: ConfigComponent,
   path: string,
@@ -54,7 +54,7 @@ export function configHelp(
   return key === undefined ? undefined : { ...helpOf(key, version), change: settingClass(component, path) };
 }
 
-/** The keys to offer below `section` (empty for all): those of the version that are for users. */
+/** Returns the keys to offer below `section` ('' for all). Hidden, deprecated and unavailable keys are omitted. */
 export function configCandidates(
   component: ConfigComponent,
   section: string,

@@ -1,4 +1,4 @@
-/** Single settings of an instance: its own, else the shared one, else the default of its version. */
+/** Looks up a setting of an instance: its own value, or else the shared value, or else the version's default. */
 
 import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
@@ -8,18 +8,18 @@ import { type ConfigComponent, configKey } from '../schemas/config/catalogue';
 import { sharedConfig } from './component-maps';
 import { judgedBy } from './maps';
 
-/** Each answers nothing where the default depends on the machine, or the value cannot be read. */
+/** The lookups for one instance. Each returns undefined if the default depends on the machine or the value is unreadable. */
 export interface InstanceSettings {
   readonly version: string;
-  /** What a file says, without the default. */
+  /** Returns the value in the files, without falling back to the default. */
   readonly stated: (path: string) => string | undefined;
   readonly word: (path: string) => string | undefined;
   readonly words: (path: string) => readonly string[];
-  /** A plain number, or a size in bytes. */
+  /** Returns a plain number, or a size in bytes. */
   readonly amount: (path: string) => number | undefined;
 }
 
-/** Without an instance, the shared settings of the component. */
+/** Returns a function that gives an instance's settings, or the component's shared settings for undefined. */
 export function instanceSettings(
   cluster: Cluster,
   component: ConfigComponent,
@@ -43,7 +43,7 @@ export function instanceSettings(
   };
 }
 
-/** A plain number, or a size in bytes. */
+/** Parses a plain number, or a size in bytes. */
 export function amountIn(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   return /^\d{1,18}(\.\d+)?$/.test(text) ? Number(text) : parseReadableSize(text);

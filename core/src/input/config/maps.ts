@@ -1,4 +1,4 @@
-/** Every configuration map of a cluster, with what judges it: its program, its version, who deploys it. */
+/** Lists the configuration maps of a cluster, each with its program, version and deployer (TiUP or TiDB Operator). */
 
 import { concat } from '../../base/collections/concat';
 import { remembered, rememberedEach } from '../../base/collections/remembered';
@@ -10,17 +10,17 @@ import { type ConfigComponent, configComponents } from '../schemas/config/catalo
 export interface ConfigMap {
   readonly component: ConfigComponent;
   readonly map: MapNode;
-  /** Empty where the program's own version is not known. */
+  /** Empty if the program's own version is unknown. */
   readonly version: string;
-  /** No file says the version: what depends on it is a guess. */
+  /** True if no file states the version, so that the version is a guess. */
   readonly guessed: boolean;
-  /** TiUP lets each server check its file before it starts; TiDB Operator does not. */
+  /** TiUP has each server check its configuration before it starts. TiDB Operator does not. */
   readonly deployer: 'tiup' | 'operator';
-  /** The file is the state of a cluster that runs. */
+  /** True if the file is TiUP's record of a deployed cluster. */
   readonly deployed: boolean;
 }
 
-/** Returns the maps of the file itself, each once: those that all instances share, then those of single ones. */
+/** Returns the file's own configuration maps without duplicates: the shared maps, and then those of single instances. */
 export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] => {
   const judges = new Map(configComponents.map((component) => [component, judgedBy(cluster, component)]));
   const judged = (component: ConfigComponent | undefined, node: YamlNode | undefined): ConfigMap[] => {
@@ -36,7 +36,7 @@ export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] 
       judged(componentOfSection(key.text), value),
     ),
     concat(eachInstance(cluster.instances, JSON.stringify([...judges.values()]), ownMaps)),
-    // Also of Pods whose number is missing, or is none: their settings are not less wrong.
+    // Include Pod sets whose replica count is missing or 0, because their settings can still be wrong.
     ...(cluster.kubernetes?.podSets ?? []).map(ownMaps),
   ]);
   const seen = new Set<MapNode>();
@@ -45,13 +45,13 @@ export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] 
 
 const eachInstance = rememberedEach<Instance, readonly ConfigMap[]>();
 
-/** A scale-out file has no shared settings of its own: its cluster's are judged in the cluster's file. */
+/** Returns `server_configs`. A scale-out file has none of its own; the settings of its base are checked in the base. */
 function sharedOf(cluster: Cluster): YamlNode | undefined {
   if (cluster.kind !== 'tiup' && cluster.kind !== 'tiup-meta') return undefined;
   return find(asMap(cluster.root), 'server_configs')?.value;
 }
 
-/** TiUP's name of a component in `server_configs`. */
+/** Returns the component that a key of TiUP's `server_configs` names. */
 export function componentOfSection(name: string): ConfigComponent | undefined {
   return name === 'cdc' ? 'ticdc' : configComponents.find((component) => component === name);
 }
@@ -63,8 +63,8 @@ export function componentOfRole(role: Role): ConfigComponent | undefined {
 const byMap = new WeakMap<MapNode, readonly ConfigMap[]>();
 
 /**
- * Returns the one of before where nothing about it changed, so that what is made of it can be kept, too. Two are kept, because a rule
- * may run for a second version.
+ * Returns the cached `ConfigMap` if nothing changed, so that caches keyed by it stay valid. Two are cached for each
+ * map, because a rule may run for a second version.
  */
 function kept(component: ConfigComponent, map: MapNode, judge: Judge): ConfigMap {
   const before = byMap.get(map) ?? [];
@@ -86,10 +86,10 @@ function isSame(a: Judge, b: Judge): boolean {
 
 type Judge = Omit<ConfigMap, 'component' | 'map'>;
 
-/** What judges the settings of a component. */
+/** Returns the version and the deployer against which a component's settings are checked. */
 export function judgedBy(cluster: Cluster, component: ConfigComponent): Judge {
   const own = ownVersion(cluster, component);
-  // TiProxy's releases are counted apart from the cluster's.
+  // TiProxy has its own version numbers.
   const version = own ?? (component === 'tiproxy' ? '' : cluster.version.value);
   return {
     version,
@@ -99,7 +99,7 @@ export function judgedBy(cluster: Cluster, component: ConfigComponent): Judge {
   };
 }
 
-/** `component_versions.tikv` of TiUP, `spec.tikv.version` of a manifest. */
+/** Returns a component's own version: `component_versions.tikv` in TiUP, or `spec.tikv.version` in a manifest. */
 function ownVersion(cluster: Cluster, component: ConfigComponent): string | undefined {
   const root = asMap(cluster.root);
   const name = component === 'tiflash-learner' ? 'tiflash' : component;

@@ -7,7 +7,7 @@ import { componentMaps } from './component-maps';
 
 const mib = 1024 ** 2;
 
-/** Up to which size PD merges a Region with a neighbour of another table; nothing where it does not. Bytes. */
+/** Returns the size in bytes up to which PD merges Regions of different tables, or undefined if that is disabled. */
 export function mergeBytes(cluster: Cluster): number | undefined {
   const running = cluster.running?.state.config;
   const maps = [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];

@@ -1,14 +1,17 @@
-/** The settings of PD whose word it checks. With another word in any other setting it starts. */
+/** How PD validates an enumerated setting. PD starts with any value in the settings that it does not validate. */
 import { atLeast } from '../../base/facts/versions';
 
 interface Checked {
-  /** It refuses an empty text too, instead of taking the default. */
+  /** True if PD also rejects an empty text, instead of using the default. */
   readonly refusesEmpty?: true;
-  /** The first release that checks it at the start. Earlier ones start, and crash when they use the value. */
+  /** The first release that validates the value at start-up. Earlier releases crash when they use the value. */
   readonly since?: string;
 }
 
-/** Sources: tikv/pd, Config.Adjust and pkg/encryption/config.go; etcd, embed.Config.Validate; pingcap/log, InitLogger. */
+/**
+ * The enumerated settings that PD validates. Sources: tikv/pd, Config.Adjust and pkg/encryption/config.go; etcd,
+ * embed.Config.Validate; pingcap/log, InitLogger.
+ */
 const checked: ReadonlyMap<string, Checked> = new Map([
   ['schedule.leader-schedule-policy', { refusesEmpty: true, since: 'v6.2.0' }],
   ['pd-server.key-type', { refusesEmpty: true, since: 'v6.2.0' }],
@@ -21,10 +24,10 @@ const checked: ReadonlyMap<string, Checked> = new Map([
   ['auto-compaction-mode', {}],
 ]);
 
-/** go.uber.org/zap up to v1.27.0 reads these in any case. It does not know `warning`. */
+/** The log levels that go.uber.org/zap accepts up to v1.27.0, in upper or lower case. `warning` is not among them. */
 export const pdLogLevels: readonly string[] = ['debug', 'info', 'warn', 'error', 'dpanic', 'panic', 'fatal'];
 
-/** What PD does with a word that it cannot use; nothing where it can, or does not check. `allowed` are the words of the version. */
+/** Returns how PD reacts to an invalid value, or undefined if PD accepts it. `allowed` are the version's valid values. */
 export function pdReactionToWord(
   key: string,
   word: string,

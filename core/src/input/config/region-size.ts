@@ -6,14 +6,14 @@ import type { Cluster } from '../cluster/cluster';
 import { configEntries } from '../formats/keys';
 import { sharedConfig } from './component-maps';
 
-/** The size at which TiKV splits a Region: `coprocessor.region-split-size`, else the version's default. Bytes. */
+/** Returns the size in bytes at which TiKV splits a Region: `coprocessor.region-split-size`, or the version's default. */
 export function regionSplitBytes(cluster: Cluster): number {
   return statedSplitBytes(cluster) ?? defaultRegionBytes(cluster.version.value);
 }
 
-/** What the files set, in bytes; absent where they leave it to the version. */
+/** Returns the split size that the files set, in bytes, or undefined if they set none. */
 export function statedSplitBytes(cluster: Cluster): number | undefined {
-  // All stores should have the same, so the first speaks for them. Its own setting outranks the shared one.
+  // All stores should have the same value, so only the first is read. Its own setting overrides the shared setting.
   const first = cluster.instances.find(({ role }) => role === 'tikv');
   return splitBytesIn(asMap(first?.config)) ?? splitBytesIn(sharedConfig(cluster, 'tikv'));
 }

@@ -1,4 +1,4 @@
-/** Whether two texts of a setting mean the same: `1h` and `60m`, `zone,host` and a list of both. */
+/** Returns whether two values of a setting are equivalent, such as `1h` and `60m`, or `zone,host` and `[zone, host]`. */
 import type { YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { ConfigMap } from './maps';
@@ -14,7 +14,7 @@ export function sameValue({ entry, key }: Setting, other: YamlNode, config: Conf
   return one.toLowerCase() === two.toLowerCase() && key.type !== 'string' && key.type !== 'string[]';
 }
 
-/** A scalar's text, or the items of a list with commas between; nothing of what is a map. */
+/** Returns a scalar's text, or a list's items joined by commas. Returns undefined for a map. */
 export function valueText(node: YamlNode | undefined): string | undefined {
   const found = resolve(node);
   if (found?.kind === 'scalar')

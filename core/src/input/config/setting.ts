@@ -1,4 +1,4 @@
-/** The settings of a configuration map, each with what the catalogue knows of its key. */
+/** Pairs each setting of a configuration map with its key's entry in the catalogue. */
 
 import { remembered } from '../../base/collections/remembered';
 import { atLeast, oldestKnown, parseVersion } from '../../base/facts/versions';
@@ -11,16 +11,16 @@ export interface Setting {
   readonly key: ConfigKey;
 }
 
-/** Keys that rules of other families judge, with more than the catalogue knows. */
+/** Matches the keys that other rule families check in more detail than the catalogue allows. */
 const judgedElsewhere =
   /^(?:server\.labels$|labels$|replication\.(?:location-labels|isolation-level|max-replicas)$|flash\.(?:disaggregated_mode|service_addr)$|storage\.s3(?:\.|$))/;
 
-/** Those with a known key that no rule of another family judges. */
+/** Returns the settings with a known key, except those that another rule family checks. */
 export const settingsOf = remembered((config: ConfigMap): readonly Setting[] =>
   allSettingsOf(config).filter(({ entry }) => !judgedElsewhere.test(entry.key)),
 );
 
-/** Those with a known key that stand outside of maps with free keys. */
+/** Returns the settings with a known key, except those inside maps that accept any key. */
 export function allSettingsOf(config: ConfigMap): readonly Setting[] {
   const settings: Setting[] = [];
   for (const entry of configEntries(config.map)) {
@@ -31,7 +31,7 @@ export function allSettingsOf(config: ConfigMap): readonly Setting[] {
   return settings;
 }
 
-/** The key stands below one whose map takes any keys: labels, schedulers, a store's limits. */
+/** Returns whether a key is inside a map that accepts any key, such as labels, schedulers or store limits. */
 export function isFree(config: ConfigMap, key: string): boolean {
   for (let dot = key.lastIndexOf('.'); dot > 0; dot = key.lastIndexOf('.', dot - 1)) {
     if (configKey(config.component, key.slice(0, dot))?.type === 'object') return true;
@@ -39,12 +39,12 @@ export function isFree(config: ConfigMap, key: string): boolean {
   return false;
 }
 
-/** Says whether the version is older than the catalogue. It may then have other keys, and take other values. TiProxy counts its own. */
+/** Returns whether the version predates the catalogue, so its keys and values may differ. TiProxy has its own versions. */
 export function isBeforeCatalogue({ component, version }: Pick<ConfigMap, 'component' | 'version'>): boolean {
   return component !== 'tiproxy' && !atLeast(version, oldestKnown);
 }
 
-/** What depends on the version can be told: it is a release, and the key's history is counted by it. */
+/** Returns whether the version is a release number, so that version-dependent checks can run. */
 export function hasRelease(config: ConfigMap): boolean {
   return parseVersion(config.version) !== undefined;
 }

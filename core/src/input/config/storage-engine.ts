@@ -1,15 +1,15 @@
-/** TiKV's `storage.engine`. */
+/** Reads TiKV's `storage.engine`. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { findPath } from '../formats/keys';
 
-/** Whether a value names Partitioned Raft KV, which has two names. Source: TiKV, src/storage/config.rs, EngineType. */
+/** Returns whether a value is either name of Partitioned Raft KV. Source: TiKV, src/storage/config.rs, EngineType. */
 export function isPartitionedEngine(name: string | undefined): boolean {
   return name === 'partitioned-raft-kv' || name === 'raft-kv2';
 }
 
-/** The engine that a map of settings names, if any. */
+/** Returns the engine that a map of settings names, if any. */
 export function engineIn(map: MapNode | undefined): string | undefined {
   return asScalar(findPath(map, 'storage.engine')?.value)?.text;
 }

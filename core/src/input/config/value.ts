@@ -1,4 +1,4 @@
-/** Values as the programs decode them: each has its own idea of a size and of a duration. */
+/** Decodes configuration values as each program does. The programs differ in how they parse sizes and durations. */
 
 import type { ScalarNode } from '../../base/text/tree/node';
 import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
@@ -14,17 +14,17 @@ export type ValueFault = 'type' | 'unit';
 
 const rust: readonly ConfigComponent[] = ['tikv', 'tiflash-learner'];
 
-/** TiKV and TiFlash's learner: Rust's decoder is stricter than Go's, and its units differ. */
+/** Returns true for TiKV and TiFlash's learner. Rust's decoder is stricter than Go's, and its units differ. */
 export function isRust({ component }: { readonly component: ConfigComponent }): boolean {
   return rust.includes(component);
 }
 
-/** What the deployer's decoder makes of a scalar before it writes the component's file. */
+/** Returns the type and value that the deployer's decoder gives a scalar before it writes the component's file. */
 export function resolved(scalar: ScalarNode, { deployer }: ConfigMap): Resolved {
   return resolveScalar(scalar, deployer === 'tiup' ? 'tiup' : 'kubernetes');
 }
 
-/** What is wrong with a value, whatever its size; nothing where it is not known well enough. */
+/** Returns the fault in a value's type or unit, ignoring its range. Returns undefined if there is none, or if unsure. */
 export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   const { value } = entry;
   if (value === undefined) return undefined;
@@ -46,7 +46,7 @@ export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): 
   return inPd === 'none' ? undefined : (inPd ?? faultOfScalar(found, key, config));
 }
 
-/** Text where a table belongs. Some of PD's and TiFlash's tables have forms of their own, and are not judged. */
+/** Reports a scalar in place of a table. Some tables of PD and TiFlash also have scalar forms, and are not checked. */
 function faultOfTable(
   value: NonNullable<ConfigEntry['value']>,
   { key }: ConfigKey,
@@ -57,12 +57,12 @@ function faultOfTable(
   return resolved(value, config).type === 'null' ? undefined : 'type';
 }
 
-/** `<the number of cores>`, `{{ .Capacity }}`: what the value will be is not known. */
+/** Returns whether a value is a placeholder, such as `<the number of cores>` or `{{ .Capacity }}`. */
 export function isPlaceholder(scalar: ScalarNode): boolean {
   return scalar.template === true || /^<.*>$|\$\{|\{\{/.test(scalar.text);
 }
 
-/** TiFlash reads most values from text: only letters where a number is wanted cannot be read. */
+/** Reports letters in a numeric setting. TiFlash parses most values from text, so it accepts everything else. */
 function faultInTiFlash(found: Resolved, { type }: ConfigKey): ValueFault | undefined {
   if (type !== 'int' && type !== 'int|float') return undefined;
   return found.type === 'string' && /[A-Za-z]/.test(found.value) ? 'type' : undefined;
@@ -71,7 +71,7 @@ function faultInTiFlash(found: Resolved, { type }: ConfigKey): ValueFault | unde
 function faultOfScalar(found: Resolved, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   switch (key.type) {
     case 'bool':
-      // Some of TiDB's switches take text and "null" as well.
+      // Some of TiDB's boolean settings also accept text and "null".
       return found.type === 'boolean' || (config.component === 'tidb' && found.type === 'string')
         ? undefined
         : 'type';
@@ -101,7 +101,10 @@ function faultOfScalar(found: Resolved, key: ConfigKey, config: ConfigMap): Valu
   }
 }
 
-/** Source: TiKV, src/server/lock_manager/config.rs, readable_duration_or_u64. */
+/**
+ * Returns whether a duration also accepts plain milliseconds. Source: TiKV, src/server/lock_manager/config.rs,
+ * readable_duration_or_u64.
+ */
 function takesMilliseconds({ component, key }: ConfigKey): boolean {
   return (
     component === 'tikv' && /^pessimistic-txn\.(?:wait-for-lock-timeout|wake-up-delay-duration)$/.test(key)
@@ -118,7 +121,7 @@ function faultOfDuration(found: Resolved, config: ConfigMap): ValueFault | undef
   return isStrict && isNumber && (isRust(config) || found.value !== 0) ? 'unit' : undefined;
 }
 
-/** TiKV minds the case of units and PD does not. */
+/** Parses a size into bytes. TiKV's units are case-sensitive, and PD's are not. */
 export function sizeBytes(text: string, config: ConfigMap): number | undefined {
   if (config.component === 'pd')
     return isPdSize(text) ? parseReadableSize(text.replace(/ib?$/i, '')) : undefined;
@@ -126,7 +129,10 @@ export function sizeBytes(text: string, config: ConfigMap): number | undefined {
   return isRust(config) && !isTiKVs ? undefined : parseReadableSize(text);
 }
 
-/** TiKV knows days and wants units in falling order; the others read Go's durations. */
+/**
+ * Parses a duration into milliseconds. TiKV accepts days and needs units in descending order. The others use Go's
+ * format.
+ */
 export function durationMs(text: string, config: ConfigMap): number | undefined {
   if (!isRust(config)) return parseGoDuration(text);
   const found =
@@ -139,7 +145,7 @@ export function durationMs(text: string, config: ConfigMap): number | undefined 
   return Number.isNaN(total) ? undefined : total;
 }
 
-/** A value as a number to compare: bytes, milliseconds or the number itself. */
+/** Returns a value as a comparable number: bytes, milliseconds or the plain number. */
 export function amountOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): number | undefined {
   if (entry.value?.kind !== 'scalar' || isPlaceholder(entry.value)) return undefined;
   if (faultOf(entry, key, config) !== undefined) return undefined;
@@ -148,7 +154,7 @@ export function amountOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap):
   return found.type === 'string' ? amountOfText(found.value, key, config) : undefined;
 }
 
-/** The same of a text, as the catalogue has defaults and bounds. */
+/** Works like `amountOf` for a text, such as a default or a bound in the catalogue. */
 export function amountOfText(text: string, key: ConfigKey, config: ConfigMap): number | undefined {
   if (key.type === 'size') return sizeBytes(text, config);
   if (key.type === 'duration') return durationMs(text, config);

@@ -1,42 +1,42 @@
-/** One step of a server's validation, and the usual kinds of steps. */
+/** One check that a server makes on its configuration at start-up. This file also builds the usual kinds of check. */
 import type { Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
 import type { InForce } from './in-force';
 import { type Amount, setting, type Term, unitOf } from './terms';
 
 export interface Check {
-  /** All keys that it reads; one that ends with a dot stands for its section. It runs only where a file sets one of them. */
+  /** All keys that the check reads. A trailing dot means a whole section. The check runs only if a file sets one of them. */
   readonly keys: readonly string[];
-  /** The releases that brought it, as `broughtBy` reads them. Absent where all have it. */
+  /** The releases that introduced the check, in the form that `broughtBy` takes. Undefined if all releases have it. */
   readonly since?: readonly string[];
-  /** The releases that dropped it. */
+  /** The releases that removed the check. */
   readonly until?: readonly string[];
-  /** The rule that reports it. Absent for `config/contradiction`. */
+  /** The code of the rule that reports a failure. The default is `config/contradiction`. */
   readonly code?: string;
   readonly judge: (values: InForce) => Refusal | undefined;
 }
 
-/** What a server does not accept. It has no positions, so equal configurations share it. */
+/** The reason why a server rejects a configuration. It has no positions, so equal configurations can share it. */
 export interface Refusal {
-  /** `{program}` is filled in. */
+  /** The message. The hole `{program}` is filled in later. */
   readonly template: Template;
   readonly args?: Arguments;
-  /** The keys that take part; the finding stands on the first that a file sets. Absent for those of the check. */
+  /** The keys involved; the default is the check's keys. The finding is placed on the first key that a file sets. */
   readonly keys?: readonly string[];
   readonly machine?: Amount['machine'];
-  /** Only to lower it, where the server does start. */
+  /** A lower severity, for cases in which the server still starts. */
   readonly severity?: Severity;
-  /** Values that may mend it. One is offered only if the validation passes with it. */
+  /** Candidate fixes. A fix is offered only if the validation passes with it. */
   readonly changes?: readonly Change[];
 }
 
 export interface Change {
   readonly key: string;
-  /** Absent to remove the key. */
+  /** Undefined to remove the key. */
   readonly value?: string | number | boolean;
 }
 
-/** A sentence without its full stop, and its consequence. */
+/** Appends "the program refuses to start" to a sentence that has no full stop. */
 export function refuses(fault: Template): Template {
   return tr('{fault}: {program} refuses to start.', { fault });
 }
@@ -50,14 +50,17 @@ const orders = {
   '>': { turned: '<', step: 1, template: refuses(tr('{a} must be more than {b}')) },
 } as const;
 
-/** Every comparison with NaN is false, so an unknown value breaks nothing. */
+/** Returns whether an order is violated. An unknown value (NaN) violates nothing. */
 function isBroken(a: number, order: Order, b: number): boolean {
   if (order === '<') return a >= b;
   if (order === '<=') return a > b;
   return order === '>=' ? a < b : a <= b;
 }
 
-/** `must('a', '<=', 'b')`: the server refuses to start unless that holds. A string stands for `setting(key)`. */
+/**
+ * Returns a check such as `must('a', '<=', 'b')`: the server refuses to start unless it holds. A string means
+ * `setting(key)`.
+ */
 export function must(left: string | Term, order: Order, right: string | Term): Check {
   const [one, other] = [termOf(left), termOf(right)];
   return {
@@ -65,7 +68,7 @@ export function must(left: string | Term, order: Order, right: string | Term): C
     judge: (values) => {
       const [a, b] = [one.of(values), other.of(values)];
       if (!isBroken(a.value, order, b.value)) return undefined;
-      // The sentence begins with what was typed.
+      // The message names the setting that the user wrote first.
       const isTurned = a.keys.length === 0 && b.keys.length > 0;
       const { turned } = orders[order];
       return {
@@ -83,7 +86,10 @@ function termOf(term: string | Term): Term {
   return typeof term === 'string' ? setting(term) : term;
 }
 
-/** The value of a setting that just keeps the order. Where equality is refused, only a count has one. */
+/**
+ * Returns the change to the nearest value that satisfies the order. For a strict order, only an integer has such a
+ * value.
+ */
 function nearest(values: InForce, { key, value }: Amount, order: Order, limit: number): Change[] {
   if (key === undefined) return [];
   const unit = unitOf(values, key);
@@ -110,7 +116,7 @@ const units = {
   ],
 } as const;
 
-/** Bytes or milliseconds as a file has them, in the largest unit that is exact. */
+/** Formats bytes or milliseconds for a configuration file, in the largest unit that is exact. */
 export function written(amount: number, unit: keyof typeof units): string {
   const whole = Math.floor(amount);
   const [symbol, size] = units[unit].find(([, size]) => whole % size === 0) ?? ['', 1];
@@ -123,7 +129,7 @@ export interface Condition {
   readonly holds: (values: InForce) => boolean;
 }
 
-/** Checks that the server makes only under a condition. */
+/** Returns checks that the server makes only if a condition holds. */
 export function when({ keys, holds }: Condition, ...checks: readonly Check[]): Check[] {
   return checks.map((check) => ({
     ...check,
@@ -132,7 +138,7 @@ export function when({ keys, holds }: Condition, ...checks: readonly Check[]): C
   }));
 }
 
-/** The server refuses to start where all conditions hold. */
+/** Returns a check that fails if all conditions hold. */
 export function never(conditions: readonly Condition[], template: Template, ...changes: Change[]): Check {
   return {
     keys: conditions.flatMap(({ keys }) => keys),
@@ -140,7 +146,7 @@ export function never(conditions: readonly Condition[], template: Template, ...c
   };
 }
 
-/** A check with a further sentence behind its message. */
+/** Returns a check with a further sentence appended to its message. */
 export function explained(check: Check, reason: Template): Check {
   return {
     ...check,

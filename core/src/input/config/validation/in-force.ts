@@ -1,4 +1,4 @@
-/** The settings of one process: its own over the shared ones, over the defaults of its version. */
+/** Reads the effective settings of one process. Its own values override the shared values, which override the defaults. */
 
 import type { ConfigEntry } from '../../formats/keys';
 import { type ConfigKey, configKey } from '../../schemas/config/catalogue';
@@ -7,25 +7,25 @@ import { isWithin } from '../bounds';
 import type { ConfigMap } from '../maps';
 import { amountOf, amountOfText, faultOf, isPlaceholder, resolved } from '../value';
 
-/** What a process sees of its machine. An unknown value is NaN, so that no comparison with it holds. */
+/** The hardware that a process sees. An unknown value is NaN, so that every comparison with it is false. */
 export interface Machine {
   readonly cores: number;
   readonly memoryBytes: number;
-  /** It has at least this much: the requests of a Pod without a limit, else `memoryBytes`. */
+  /** A lower bound of the memory: the request of a Pod without a limit, or else `memoryBytes`. */
   readonly leastMemoryBytes: number;
 }
 
 export interface InForce {
-  /** One of the maps. It names the program, the version and the deployer. */
+  /** One of the process's configuration maps. It names the program, the version and the deployer. */
   readonly config: ConfigMap;
   readonly machine: Machine;
-  /** The lines of the files by their full keys. Only keys that some check lists are here. */
+  /** The entries of the files by their full keys. Only keys that some check reads are included. */
   readonly set: ReadonlyMap<string, ConfigEntry>;
 }
 
 /**
- * Bytes, milliseconds or a plain number: the value of the file, else the default. NaN for a placeholder, for a default that the
- * server computes, and for a value that another rule reports as unreadable or out of bounds.
+ * Returns a setting in bytes, in milliseconds or as a plain number: the file's value, or else the default. Returns
+ * NaN for a placeholder, a computed default, and a value that another rule reports as unreadable or out of bounds.
  */
 export function numberOf({ config, set }: InForce, path: string): number {
   const key = configKey(config.component, path);
@@ -34,11 +34,11 @@ export function numberOf({ config, set }: InForce, path: string): number {
   const amount = entry === undefined ? defaultAmount(key, config) : amountOf(entry, key, config);
   if (amount === undefined || (amount < 0 && isUnsigned(key))) return Number.NaN;
   const isRefused = refusesRange(config.component, path, config.version) && !isWithin(amount, key, config);
-  // Programs in Go take zero for "not set".
+  // The Go programs treat zero as "not set".
   return isRefused && (amount !== 0 || config.component === 'tikv') ? Number.NaN : amount;
 }
 
-/** The default of a key in the version. NaN where it is no constant. */
+/** Returns the default of a key in this version, or NaN if the default is not a constant. */
 export function defaultOf({ config }: InForce, path: string): number {
   const key = configKey(config.component, path);
   return (key === undefined ? undefined : defaultAmount(key, config)) ?? Number.NaN;
@@ -50,7 +50,7 @@ function defaultAmount(key: ConfigKey, config: ConfigMap): number | undefined {
   return typeof fallback === 'string' ? amountOfText(fallback, key, config) : undefined;
 }
 
-/** A word or a path: the value of the file, else the default. Nothing where it cannot be read. */
+/** Returns a setting as text: the file's value, or else the default. Returns undefined if the value is unreadable. */
 export function wordOf({ config, set }: InForce, path: string): string | undefined {
   const key = configKey(config.component, path);
   const entry = set.get(path);
@@ -61,13 +61,13 @@ export function wordOf({ config, set }: InForce, path: string): string | undefin
   return found.type === 'boolean' ? String(found.value) : entry.value.text;
 }
 
-/** A switch. Nothing where it cannot be read or has no default. */
+/** Returns a boolean setting, or undefined if it is unreadable or has no default. */
 export function flagOf(values: InForce, path: string): boolean | undefined {
   const word = wordOf(values, path);
   return word === 'true' ? true : word === 'false' ? false : undefined;
 }
 
-/** The keys of the files that match, in the order of `keys`. A key that ends with a dot stands for its whole section. */
+/** Returns those of `keys` that the files set, in the same order. A key that ends with a dot means its whole section. */
 export function statedKeys({ set }: InForce, keys: readonly string[]): string[] {
   return keys.flatMap((key) => {
     if (key.endsWith('.')) return [...set.keys()].filter((stated) => stated.startsWith(key));

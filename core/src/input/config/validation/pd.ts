@@ -1,7 +1,7 @@
 /**
- * What PD checks at its start, in its order: Config.Adjust with the Validate of each section, then the logger, then the embedded
- * etcd (embed.Config.Validate), then its first election. Read in tikv/pd, every release from v5.0.0 to v26.3.4. Types, words and plain bounds are judged
- * one setting at a time, from the catalogue.
+ * Models PD's checks at start-up, in PD's order: Config.Adjust with the Validate of each section, the logger, the
+ * embedded etcd (embed.Config.Validate), and the first election. Source: tikv/pd, every release from v5.0.0 to
+ * v26.3.4. Types, enumerations and plain bounds are checked elsewhere, from the catalogue.
  */
 import { type Template, tr } from '../../../base/messages/message';
 import { asScalar, asSequence } from '../../../base/text/tree/walk';
@@ -12,10 +12,10 @@ import { type Check, must, refuses } from './check';
 import { flagOf, type InForce, numberOf, wordOf } from './in-force';
 import { constant, derived, setting, type Term } from './terms';
 
-/** The rule for what PD refuses in a single value. */
+/** The code of the rule for a single value that PD rejects. */
 export const refusedValueCode = 'pd/refused-value';
 
-/** PD does not start where `isRefused` holds. The finding stands on the first key. */
+/** Returns a check that fails if `isRefused` holds. The finding is placed on the first key. */
 function refusedIf(
   keys: readonly string[],
   isRefused: (values: InForce) => boolean,
@@ -28,7 +28,7 @@ function alone(check: Check): Check {
   return { ...check, code: refusedValueCode };
 }
 
-/** The same for the text of one key. An unreadable value is left to other rules. */
+/** Returns a check on the text of one key. An unreadable value is left to other rules. */
 function refusedText(key: string, isRefused: (text: string) => boolean, template: Template): Check {
   const holds = (values: InForce) => {
     const text = wordOf(values, key);
@@ -37,13 +37,13 @@ function refusedText(key: string, isRefused: (text: string) => boolean, template
   return alone(refusedIf([key], holds, template));
 }
 
-/** PD keeps a zero that the file states for this key. For most others it takes the default. */
+/** Returns a check that rejects 0. PD keeps a 0 for this key, although it uses the default for most other keys. */
 function notZero(key: string): Check {
   const template = refuses(tr('{key} must not be 0', { key }));
   return alone(refusedIf([key], (values) => numberOf(values, key) === 0, template));
 }
 
-/** AdjustDuration takes the default for zero and for a negative duration. */
+/** Returns the term of a duration. PD's AdjustDuration uses the default for zero and for a negative duration. */
 function duration(key: string): Term {
   const term = setting(key);
   return {
@@ -71,7 +71,7 @@ const quotedSwitch: readonly Check[] = [true, false].map((value) =>
 
 const decoding: readonly Check[] = [
   ...quotedSwitch,
-  // It is a struct in Go, which no text decodes into.
+  // The field is a Go struct, so no text can be decoded into it.
   refusedText('cluster-version', () => true, refuses(tr('cluster-version cannot be set in the file'))),
 ];
 
@@ -88,7 +88,7 @@ const joining: readonly Check[] = [
   ),
 ];
 
-/** An old `disable-` switch beside its `enable-` successor. */
+/** Returns a check that an old `disable-` switch does not contradict its `enable-` successor. */
 function oldSwitch(name: string): Check {
   const [old, current] = [`schedule.disable-${name}`, `schedule.enable-${name}`];
   return refusedIf(
@@ -103,7 +103,7 @@ const ratio = (name: string) => setting(`schedule.${name}-space-ratio`, { zeroIs
 
 const ratios = must(ratio('high'), '<', ratio('low'));
 
-/** A ratio has no next whole number, so the only fix is its removal. */
+/** Checks the order of the space ratios. A ratio has no nearest valid integer, so the only fix is to remove it. */
 const spaceRatios: Check = {
   ...ratios,
   judge: (values) => {
@@ -191,7 +191,7 @@ const etcd: readonly Check[] = [
   ),
 ];
 
-/** PD starts its server, but crashes or never gets a leader. */
+/** Returns a check for a value with which PD starts, but then crashes or never elects a leader. */
 function unusable(key: string, isUnusable: (amount: number) => boolean, template: Template): Check {
   return alone(refusedIf([key], (values) => isUnusable(numberOf(values, key)), template));
 }
@@ -199,7 +199,7 @@ function unusable(key: string, isUnusable: (amount: number) => boolean, template
 /** etcd's MaxLeaseTTL. */
 const longestLeaseSeconds = 9e9;
 
-/** The four pages that an empty file of bbolt has. */
+/** The size of an empty bbolt database, which has four pages. */
 const emptyDatabaseBytes = 16 * 1024;
 
 const method = 'security.encryption.data-encryption-method';

@@ -1,4 +1,4 @@
-/** The numbers that a server compares: settings, the machine, and what it computes from them. Each can explain its value. */
+/** Defines terms, the numbers that a server compares: settings, hardware and computed values. Each can explain its value. */
 import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import { printBytes, printDuration, printNumber } from '../../../base/units/print';
@@ -8,21 +8,21 @@ import { defaultOf, type InForce, numberOf } from './in-force';
 export type Unit = 'size' | 'duration' | 'number';
 
 export interface Amount {
-  /** Bytes, milliseconds or a plain number. NaN where it is unknown. */
+  /** The value in bytes, in milliseconds or as a plain number. NaN if it is unknown. */
   readonly value: number;
-  /** The lines of the files that it comes from. */
+  /** The keys in the files that the value depends on. */
   readonly keys: readonly string[];
-  /** The setting that it is, where it is not computed from others. */
+  /** The key of the setting, unless the amount is computed from other amounts. */
   readonly key?: string;
   readonly machine?: 'cores' | 'memory' | undefined;
-  /** Its name, its value and where that comes from, as a part of a sentence. */
+  /** A phrase with the name, the value and the origin of the amount. */
   readonly text: Message;
-  /** How it is computed, without the result. */
+  /** The formula that computes the amount, without the result. */
   readonly formula?: Message;
 }
 
 export interface Term {
-  /** All keys that it may read. */
+  /** All keys that the term may read. */
   readonly keys: readonly string[];
   readonly of: (values: InForce) => Amount;
 }
@@ -46,13 +46,13 @@ export function unitOf({ config }: InForce, key: string): Unit {
 }
 
 interface Unset {
-  /** What the server takes where the key is not set. Without it, the default of the catalogue. */
+  /** The value that the server uses if the key is not set. If undefined, the catalogue's default is used. */
   readonly fallback?: Term;
-  /** The server takes 0 for "not set". */
+  /** True if the server treats 0 as "not set". */
   readonly zeroIsUnset?: boolean;
 }
 
-/** The value of a key that is in force. */
+/** Returns a term for the effective value of a key. */
 export function setting(key: string, { fallback, zeroIsUnset = false }: Unset = {}): Term {
   return {
     keys: [key, ...(fallback?.keys ?? [])],
@@ -76,7 +76,7 @@ export function setting(key: string, { fallback, zeroIsUnset = false }: Unset = 
   };
 }
 
-/** A value that the server computes. `formula` names the parts `{a}`, `{b}`, `{c}` and `{d}`. */
+/** Returns a term for a value that the server computes. `formula` names the parts `{a}`, `{b}`, `{c}` and `{d}`. */
 export function derived(
   formula: string | Template,
   unit: Unit,

@@ -11,7 +11,7 @@ import { type InForce, statedKeys } from './in-force';
 /** The checks of a server in the order of its validation. */
 export interface Validation {
   readonly checks: readonly Check[];
-  /** The positions in `checks` of those that read a key. */
+  /** Returns the indexes in `checks` of the checks that read a key. */
   readonly readersOf: (key: string) => readonly number[];
 }
 
@@ -28,19 +28,20 @@ export function validationOf(checks: readonly Check[]): Validation {
 
 export interface Refused extends Refusal {
   readonly check: Check;
-  /** The keys of the files that take part; at least one. */
+  /** The keys in the files that are involved. There is at least one. */
   readonly keys: readonly string[];
 }
 
-/** An instance's own keys, and what is refused without them. Only the checks that read one of those keys run again. */
+/** An instance's own keys, and the failures of the shared settings. Only the checks that read those keys run again. */
 export interface Overlay {
   readonly keys: readonly string[];
   readonly below: readonly Refused[];
 }
 
 /**
- * What the server refuses. It stops at the first fault; this goes on, and leaves out what follows from a line that is already
- * reported. Each refusal keeps only the changes that mend it and break nothing else.
+ * Returns what the server rejects. The server stops at the first fault, but this function continues, and omits
+ * failures that involve a key that is already reported. Each failure keeps only the changes that fix it and break
+ * nothing else.
  */
 export function validate(validation: Validation, values: InForce, over?: Overlay): Refused[] {
   const all = over === undefined ? refusals(validation, values) : refusalsOver(validation, values, over);
@@ -60,10 +61,10 @@ export function validate(validation: Validation, values: InForce, over?: Overlay
   });
 }
 
-/** A cluster whose version no file gives likely runs one of the three newest long-term lines. */
+/** The releases that a cluster likely runs if no file states its version: the three newest long-term-support lines. */
 const likelyReleases = ltsReleases.slice(0, 3);
 
-/** Where the version is a guess and another likely one accepts the settings, the refusal is only information. */
+/** Downgrades a failure to information if the version is a guess and another likely version accepts the settings. */
 function doubted({ check, template, args }: Refused, values: InForce): Partial<Refusal> {
   if (!values.config.guessed) return {};
   const accepting = likelyReleases.find(
@@ -91,7 +92,7 @@ function refusalsOver(validation: Validation, values: InForce, { keys, below }: 
   );
 }
 
-/** Every check that fails among those that read one of `read`, in their order. */
+/** Returns the failures of the checks that read one of the keys in `read`, in the order of the checks. */
 export function refusals(
   { checks, readersOf }: Validation,
   values: InForce,
@@ -115,7 +116,7 @@ function isInVersion({ since, until }: Check, version: string): boolean {
   return until === undefined || broughtBy(version, until) === undefined;
 }
 
-/** The configuration after a change. The new line borrows the position of another, which no check reads. */
+/** Returns the configuration after a change. A new entry borrows another entry's position, which no check reads. */
 function changed(values: InForce, { key, value }: Change, { keys }: Refused): InForce {
   const set = new Map(values.set);
   const model: ConfigEntry | undefined = set.get(keys[0] ?? '');

@@ -1,6 +1,6 @@
 /**
- * What TiKV checks between reading its file and serving, in its order. Source: tikv/tikv, `TikvConfig::validate` and the `validate` of
- * each section, in every release from v5.0.0 to v8.5.7. Bounds that hold whatever else is set stand in the catalogue instead.
+ * Lists TiKV's checks at start-up, in TiKV's order. Source: tikv/tikv, `TikvConfig::validate` and the `validate` of
+ * each section, in every release from v5.0.0 to v8.5.7. Unconditional bounds are in the catalogue instead.
  */
 import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses } from '../check';
@@ -15,7 +15,7 @@ import { keepaliveCheck, raftstoreChecks } from './raftstore';
 import { regionChecks } from './regions';
 import { encryptionChecks, masterKeyChecks, tlsCheck } from './security';
 
-/** Serde refuses a field that comes under both of its names. */
+/** Serde, TiKV's decoder, rejects a field that is set under both of its names. */
 const aliasChecks = [
   ['server.snap-max-write-bytes-per-sec', 'server.snap-io-max-bytes-per-sec'],
   ['raftstore.enable-partitioned-raft-kv-compatible-learner', 'raftstore.enable-v2-compatible-learner'],
@@ -72,7 +72,7 @@ const serviceChecks: readonly Check[] = [
 const filesOfTiUP = 1_000_000;
 const [kvFiles, raftFiles] = ['rocksdb.max-open-files', 'raftdb.max-open-files'];
 
-/** Source: components/server/src/common.rs, check_system_config. */
+/** Checks the limit of open files. Source: components/server/src/common.rs, check_system_config. */
 const openFilesCheck: Check = {
   keys: [kvFiles, raftFiles, ...titan.keys],
   judge: (values) => {
@@ -89,7 +89,7 @@ const openFilesCheck: Check = {
   },
 };
 
-/** The key manager, and assertions in `build_cf_opt`, gRPC and Tokio. */
+/** The checks that run only at a real start: those of the key manager, and assertions in `build_cf_opt`, gRPC and Tokio. */
 const startChecks: readonly Check[] = [
   ...encryptionChecks,
   ...['defaultcf', 'writecf', 'lockcf', 'raftcf'].map((family) =>

@@ -1,4 +1,4 @@
-/** What many of TiKV's checks depend on. */
+/** Holds the conditions and helpers that many of TiKV's checks share. */
 import { atLeast } from '../../../../base/facts/versions';
 import { message, tr } from '../../../../base/messages/message';
 import { configKey } from '../../../schemas/config/catalogue';
@@ -22,7 +22,7 @@ export function isStated(key: string): Condition {
   return { keys: [key], holds: ({ set }) => set.has(key) };
 }
 
-/** A file switches it on. A default does not count: TiKV chooses Titan only after its validation. */
+/** Returns the condition that a file sets a key to true. Defaults do not count: TiKV enables Titan after its validation. */
 export function isSwitchedOn(key: string): Condition {
   return { keys: [key], holds: (values) => values.set.has(key) && flagOf(values, key) === true };
 }
@@ -38,7 +38,7 @@ export function fromRelease(release: string): Condition {
   return { keys: [], holds: ({ config }) => atLeast(config.version, release) };
 }
 
-/** Returns a term that is `then` where the condition holds, and else `otherwise`. */
+/** Returns a term that is `then` if the condition holds, and `otherwise` if not. */
 export function choose({ keys, holds }: Condition, then: Term, otherwise: Term): Term {
   return {
     keys: [...then.keys, ...otherwise.keys, ...keys],
@@ -50,24 +50,24 @@ export function since(releases: string | readonly string[], ...checks: readonly 
   return checks.map((check) => ({ since: [releases].flat(), ...check }));
 }
 
-/** Two settings that are refused together. */
+/** Returns a check that rejects two settings in combination. */
 export function clash(one: Condition, other: Condition, first: string, second: string): Check {
   return never([one, other], refuses(tr('{first} does not work with {second}', { first, second })));
 }
 
-/** A comparison of one value with a bound, which `config/out-of-range` reports. */
+/** Returns a check of one value against a bound. `config/out-of-range` reports it. */
 export function bound(...comparison: Parameters<typeof must>): Check {
   return { ...must(...comparison), code: 'config/out-of-range' };
 }
 
-/** A check that only the start makes. */
+/** Marks a check that runs only at a real start, and not with `--config-check`. */
 export function atStart(check: Check): Check {
   return explained(check, tr('`--config-check` does not notice it.'));
 }
 
 export const tenPerCore = derived('10 × {a}', 'number', [cores], (count) => Math.floor(10 * count));
 
-/** The bounds of the catalogue, for a key that TiKV checks only while its feature is in use. */
+/** Returns a check of the catalogue's bounds, for a key that TiKV checks only while its feature is in use. */
 export function inBounds(path: string): Check {
   return {
     keys: [path],

@@ -1,4 +1,7 @@
-/** The storage engines and their folders. Sources: tikv/tikv, src/config/mod.rs; tikv/raft-engine, src/config.rs, sanitize. */
+/**
+ * Models TiKV's checks of the storage engines and their folders. Sources: tikv/tikv, src/config/mod.rs;
+ * tikv/raft-engine, src/config.rs, sanitize.
+ */
 import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses, when } from '../check';
 import { numberOf, statedKeys, wordOf } from '../in-force';
@@ -38,7 +41,7 @@ const hasWalDir: Condition = {
   holds: (values) => Boolean(wordOf(values, 'rocksdb.wal-dir')),
 };
 
-/** What `TikvConfig::validate` checks first. */
+/** The checks that `TikvConfig::validate` makes first. */
 export const layoutChecks: readonly Check[] = [
   ...since(
     'v5.1.0',
@@ -73,7 +76,7 @@ function familyChecks(family: string): Check[] {
 const writeTitan = 'rocksdb.writecf.titan.';
 const runMode = `${writeTitan}blob-run-mode`;
 
-/** With any key of the table, serde takes the other keys from the general default, whose mode is `normal`. */
+/** If any key of the table is set, serde fills the other keys from the general default, whose mode is `normal`. */
 const writesBlobs: Condition = {
   keys: [runMode, writeTitan],
   holds: (values) =>
@@ -96,7 +99,7 @@ const subCompactions = setting(subKey, {
 const notUnordered = (db: string, key: string, condition = isOn(key)) =>
   clash(isOn(`${db}.enable-unordered-write`), condition, `${db}.enable-unordered-write`, key);
 
-/** The partitioned engine raises a threshold that is too small. */
+/** The partitioned engine silently raises a threshold that is too small, so only the other engine rejects it. */
 const keepsThreshold: Condition = {
   keys: isPartitioned.keys,
   holds: (values) => !isPartitioned.holds(values),
@@ -129,7 +132,7 @@ export const engineChecks: readonly Check[] = [
   ...[jobsKey, flushesKey].flatMap((key) =>
     since(
       'v5.4.0',
-      // Since v7.5, 0 asks for the default.
+      // Since v7.5, 0 selects the default.
       { ...bound(key, '>=', constant(1)), until: ['v7.5.0'] },
       bound(key, '>=', constant(0)),
       bound(key, '<=', tenPerCore),

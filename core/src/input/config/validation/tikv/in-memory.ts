@@ -1,4 +1,4 @@
-/** The in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate. */
+/** Models TiKV's checks of the in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate. */
 import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses, when } from '../check';
 import { numberOf } from '../in-force';
@@ -25,7 +25,7 @@ const evict = setting('in-memory-engine.evict-threshold', {
   ),
 });
 
-/** Without a capacity, TiKV switches the engine off where a fifth of the block cache is too small for it. */
+/** Holds if the engine runs. Without a capacity, TiKV disables the engine if a fifth of the block cache is too small. */
 const runs: Condition = {
   keys: [enable, ...capacity.keys, ...splitSize.keys],
   holds: (values) => {

@@ -1,4 +1,7 @@
-/** The block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv, src/config/mod.rs, TikvConfig::validate. */
+/**
+ * Models TiKV's checks of the block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv,
+ * src/config/mod.rs, TikvConfig::validate.
+ */
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, tr } from '../../../../base/messages/message';
@@ -17,7 +20,7 @@ const cacheKeys = [cacheKey, ...familyKeys, ...isPartitioned.keys];
 const code = 'resources/usage-limit';
 const refusedSince = 'v7.3.0';
 
-/** The defaults as shares of the memory. Only `partitioned-raft-kv` has a default for the buffers. */
+/** The defaults as fractions of the memory. Only `partitioned-raft-kv` has a default for the buffers. */
 const shares = { cache: 0.45, partitionedCache: 0.3, buffers: 0.2, limit: 0.75 };
 
 const messages = {
@@ -46,7 +49,10 @@ interface Cache {
   readonly text: Message;
 }
 
-/** Where three column families have a size of their own, the sum is the cache. Since v7.3 it even replaces the capacity. */
+/**
+ * Returns the size of the block cache. If three column families set their own sizes, the cache is their sum. Since
+ * v7.3, that sum even overrides the capacity.
+ */
 function cacheOf(values: InForce, memoryBytes: number): Cache {
   const { set, config } = values;
   const hasFamilies = familyKeys.slice(0, 3).every((key) => set.has(key));
@@ -73,7 +79,7 @@ export const blockCache: Term = {
   },
 };
 
-/** A default that is not known counts as nothing: the sum is then too small, never too large. */
+/** Returns the size of the write buffers. An unknown default counts as 0, so the total is never overestimated. */
 function buffersOf(values: InForce, memoryBytes: number): number {
   if (values.set.has(buffersKey)) return numberOf(values, buffersKey);
   return isPartitioned.holds(values) ? Math.min(Math.floor(shares.buffers * memoryBytes), 8 * gib) || 0 : 0;
@@ -115,7 +121,7 @@ function belowCache(values: InForce): Refusal | undefined {
   };
 }
 
-/** Without a limit TiKV derives one from the cache, and caps it at the memory. */
+/** Checks the default limit. If no limit is set, TiKV derives it from the cache and caps it at the memory. */
 function aboveUsualLimit(values: InForce): Refusal | undefined {
   const memory = values.machine.memoryBytes;
   const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];

@@ -1,4 +1,7 @@
-/** The read pools and the scheduler's. Source: tikv/tikv, src/config/mod.rs, ReadPoolConfig, and src/storage/config.rs. */
+/**
+ * Models TiKV's checks of the read pools and the scheduler pool. Source: tikv/tikv, src/config/mod.rs,
+ * ReadPoolConfig, and src/storage/config.rs.
+ */
 import { type Check, type Condition, must, when } from '../check';
 import { flagOf, type InForce, statedKeys } from '../in-force';
 import { constant, cores, derived, setting } from '../terms';
@@ -10,7 +13,7 @@ type Pool = (typeof pools)[number];
 /** Old names that TiKV copies into `readpool.coprocessor`. */
 const [oldConcurrency, oldStack] = ['server.end-point-concurrency', 'server.end-point-stack-size'];
 
-/** Without `use-unified-pool`, a pool is unified until any of its keys is changed. */
+/** Returns whether a pool is unified. Without `use-unified-pool`, a pool is unified unless any of its keys is set. */
 function isUnified(values: InForce, pool: Pool): boolean | undefined {
   const key = `${pool}use-unified-pool`;
   if (values.set.has(key)) return flagOf(values, key);

@@ -1,4 +1,4 @@
-/** Raft's timers, its log and its pools. Source: tikv/tikv, components/raftstore/src/store/config.rs, validate. */
+/** Models TiKV's checks of Raft's timers, log and pools. Source: tikv/tikv, components/raftstore/src/store/config.rs. */
 import { type Check, must, when } from '../check';
 import { constant, derived, setting } from '../terms';
 import {
@@ -28,7 +28,7 @@ const most = setting('raftstore.raft-max-election-timeout-ticks', {
 const stale = 'raftstore.peer-stale-state-check-interval';
 const abnormal = 'raftstore.abnormal-leader-missing-duration';
 
-/** `TikvConfig::validate` makes it before the checks of the sections. */
+/** `TikvConfig::validate` makes this check before the checks of the sections. */
 export const keepaliveCheck = must(
   'server.grpc-keepalive-time',
   '>=',
@@ -40,7 +40,7 @@ const countLimit = 'raftstore.raft-log-gc-count-limit';
 const entriesOfSize = derived('0.75 × {a} / 1 KiB', 'number', [splitSize], (bytes) =>
   Math.floor((0.75 * bytes) / kib),
 );
-/** Until v6.0 it is the constant that follows from 96 MiB. */
+/** The default count limit. Up to v6.0 it is a constant, computed from a Region size of 96 MiB. */
 const usualCount = choose(fromRelease('v6.1.0'), entriesOfSize, constant(73_728));
 const count = setting(countLimit, {
   fallback: choose(isPartitioned, choose(fromRelease('v7.3.0'), constant(10_000), usualCount), usualCount),

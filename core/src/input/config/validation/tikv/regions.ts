@@ -1,4 +1,7 @@
-/** The size of Regions. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`. */
+/**
+ * Models TiKV's checks of the Region size. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and
+ * `compatible_adjust`.
+ */
 
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
 import { tr } from '../../../../base/messages/message';
@@ -7,7 +10,7 @@ import { numberOf } from '../in-force';
 import { constant, derived, setting, type Term } from '../terms';
 import { choose, fromRelease, gib, inBounds, isOn, isPartitioned, mib, since } from './conditions';
 
-/** The key of `coprocessor`, else its old name below `raftstore`, else `fallback`. */
+/** Returns a term for a key of `coprocessor`. It falls back to the old name below `raftstore`, and then to `fallback`. */
 function moved(name: string, fallback: Term): Term {
   const [key, old] = [`coprocessor.${name}`, `raftstore.${name}`];
   const usesOld: Condition = {
@@ -27,7 +30,10 @@ export const splitSize = moved(
   choose(isPartitioned, choose(fromRelease('v7.0.0'), constant(10 * gib, 'size'), usualSize), usualSize),
 );
 
-/** Until v6.0 the other three limits are constants, and a larger split size alone is refused. */
+/**
+ * From v6.1, the other three limits follow the split size. Before, they are constants, so a larger split size is
+ * rejected.
+ */
 const follows = fromRelease('v6.1.0');
 
 const halfMore = (term: Term, unit: 'size' | 'number') =>
@@ -50,7 +56,10 @@ const maxKeys = setting('coprocessor.region-max-keys', {
   fallback: choose(follows, halfMore(splitKeys, 'number'), constant(1_440_000)),
 });
 
-/** The fix sets the maximum half above the split limit, as the defaults do. */
+/**
+ * Returns a check that the maximum is not below the split limit. The fix sets it to 1.5 times the limit, like the
+ * defaults.
+ */
 function aboveSplit(split: Term, max: Term): Check {
   const check = must(split, '<=', max);
   return {

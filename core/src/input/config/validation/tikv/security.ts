@@ -1,4 +1,7 @@
-/** TLS and encryption at rest. Source: tikv/tikv, components/security/src/lib.rs and components/encryption. */
+/**
+ * Models TiKV's checks of TLS and encryption at rest. Source: tikv/tikv, components/security/src/lib.rs and
+ * components/encryption.
+ */
 import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, never, refuses } from '../check';
 import { type InForce, statedKeys, wordOf } from '../in-force';
@@ -7,7 +10,7 @@ const encryption = 'security.encryption.';
 
 export const tlsKeys: readonly string[] = ['ca', 'cert', 'key'].map((name) => `security.${name}-path`);
 
-/** Serde reads a master key by its `type`, so the table cannot be read without one. */
+/** Serde, TiKV's decoder, selects the kind of master key by `type`, so the table must have that key. */
 export const masterKeyChecks: readonly Check[] = ['master-key', 'previous-master-key'].map((name) => {
   const [table, type] = [`${encryption}${name}.`, `${encryption}${name}.type`];
   const holds = (values: InForce) =>
@@ -31,7 +34,7 @@ export const tlsCheck = never(
 
 const [method, type] = [`${encryption}data-encryption-method`, `${encryption}master-key.type`];
 
-/** Nothing where the table lacks its type, which is reported when it is read. */
+/** Returns the master key's type, or undefined if its table lacks `type`. `masterKeyChecks` reports that case. */
 function typeOf(values: InForce): string | undefined {
   if (values.set.has(type)) return wordOf(values, type);
   return statedKeys(values, [`${encryption}master-key.`]).length === 0 ? 'plaintext' : undefined;
@@ -54,7 +57,7 @@ function needs(word: string, name: string): Check {
   );
 }
 
-/** The key manager makes them when it starts. */
+/** The checks that the key manager makes when it starts. */
 export const encryptionChecks: readonly Check[] = [
   needs('file', 'path'),
   needs('kms', 'key-id'),
