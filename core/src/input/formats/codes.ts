@@ -1,4 +1,4 @@
-/** Everything that the readers report, described: rules describe themselves. */
+/** The codes that the file readers report, with their titles. Rules declare their own codes. */
 import type { Described } from '../../base/findings/described';
 import { manifestCodes } from './operator/codes';
 import { ruleDescribed } from './pd/rules/codes';

@@ -1,4 +1,4 @@
-/** Counts that are too large to model. `docs/reference/limits.md` states them. */
+/** Finds counts that are too large to model. `docs/reference/limits.md` lists the limits. */
 import { type Message, message, tr } from '../../base/messages/message';
 import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
@@ -21,7 +21,7 @@ export interface ExceededLimit {
   readonly message: Message;
 }
 
-/** Every count of Pods or of replicas in a cluster, its rules and its policies that is above its limit. */
+/** Returns every count of Pods or replicas that exceeds its limit, in a cluster and in its rules and policies. */
 export function exceededLimits(cluster: Cluster): ExceededLimit[] {
   const { replication, placement, tiflashStatements = [], kubernetes, place } = cluster;
   const exceeded: ExceededLimit[] = [];

@@ -1,19 +1,19 @@
 /**
- * Configuration maps in any of their spellings: `a.b.c: v`, `a: {b: {c: v}}`, `a: {b.c: v}`. TiUP folds
- * them into one tree, so readers and rules must see one too.
+ * Looks up keys in configuration maps in any spelling: `a.b.c: v`, `a: {b: {c: v}}` or `a: {b.c: v}`. TiUP merges
+ * these spellings into one tree, so readers and rules must treat them as equal.
  */
 
 import { remembered } from '../../base/collections/remembered';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../base/text/tree/walk';
 
-/** A pair found by its path; `key` is the pair that carries the value. */
+/** A pair that was found by its path, with its value. */
 export interface Found {
   readonly pair: Pair;
   readonly value: YamlNode | undefined;
 }
 
-/** Every pair whose dotted path is `path`, in the file's order. Several are a contradiction. */
+/** Returns every pair whose dotted path is `path`, in the file's order. Several results contradict each other. */
 export function findAll(map: MapNode | undefined, path: string): Found[] {
   const found: Found[] = [];
 
@@ -29,17 +29,17 @@ function isBelow(path: string, parent: string): boolean {
   return path.length > parent.length && path[parent.length] === '.' && path.startsWith(parent);
 }
 
-/** The last pair with that path, as a later spelling overrides an earlier one in most decoders. */
+/** Returns the last pair with this path, because a later spelling overrides an earlier one in most decoders. */
 export function findPath(map: MapNode | undefined, path: string): Found | undefined {
   return findAll(map, path).at(-1);
 }
 
-/** A pair below a path, with what is left of its own path: `zone` for `server.labels.zone`. */
+/** A pair below a path. `rest` is the remainder of its own path, such as `zone` for `server.labels.zone`. */
 export interface FoundBelow extends Found {
   readonly rest: string;
 }
 
-/** Every pair one level below `path`, in whatever spelling: the labels of `server.labels`. */
+/** Returns every pair one level below `path` in any spelling, such as the labels of `server.labels`. */
 export function findBelow(map: MapNode | undefined, path: string): FoundBelow[] {
   const found: FoundBelow[] = [];
 
@@ -61,17 +61,17 @@ export function findBelow(map: MapNode | undefined, path: string): FoundBelow[] 
 export interface ConfigEntry {
   /** The full dotted key. */
   readonly key: string;
-  /** What stands above the pair: `raftstore` for `capacity` below it; empty for a dotted key at the top. */
+  /** The path of the parent, such as `raftstore` for a nested `capacity`. Empty for a top-level key. */
   readonly above: string;
   readonly map: MapNode;
   readonly pair: Pair;
   readonly value: Exclude<YamlNode, { kind: 'alias' }> | undefined;
 }
 
-/** Deeper than any program nests its keys; aliases may nest for ever. */
+/** The nesting limit. No program nests its keys so deeply, but aliases could nest without end. */
 const deepest = 12;
 
-/** Every pair of a map and of the maps below it, in the file's order: a section comes before its keys. */
+/** Returns every pair of a map and its nested maps, in the file's order. A section comes before its keys. */
 export const configEntries = remembered((map: MapNode): readonly ConfigEntry[] => {
   const found: ConfigEntry[] = [];
   walk(map, '', 0, found);

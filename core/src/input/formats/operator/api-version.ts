@@ -1,4 +1,4 @@
-/** The `apiVersion` by which Kubernetes finds a kind. */
+/** Checks the `apiVersion` of a manifest, which Kubernetes needs to find its kind. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { fixTo, replacement } from '../../../base/findings/finding';
@@ -11,7 +11,7 @@ import { kindOf } from './kind';
 import * as messages from './messages';
 import { problem } from './problem';
 
-/** `wanted` is the one version that TiDB Operator serves of the kind. */
+/** Reports a missing or wrong `apiVersion`. `wanted` is the only version of the kind that TiDB Operator serves. */
 export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
   const pair = find(root, 'apiVersion');
   const scalar = asScalar(pair?.value);
@@ -29,7 +29,7 @@ export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
   return [problem(code, scalar, messages.apiVersion, { ...args, found }, 'apiVersion', [fix])];
 }
 
-/** A line above the first one, for manifests in block style. */
+/** Returns a fix that inserts `apiVersion` as the first line. Only for manifests in block style. */
 function addApiVersion(root: MapNode, wanted: string): Fix[] {
   const first = root.pairs[0]?.key;
   if (root.flow || first === undefined || find(root, 'apiVersion') !== undefined) return [];

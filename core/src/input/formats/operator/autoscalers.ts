@@ -1,4 +1,4 @@
-/** Autoscalers of Kubernetes that are set on what must not be scaled by load alone. */
+/** Reports Kubernetes autoscalers that target components which must not be scaled by load alone. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
@@ -21,7 +21,7 @@ const messages = {
   ),
 };
 
-/** What an autoscaler is set on, by the two names of the field. */
+/** Returns the reference to an autoscaler's target. The field's name depends on the autoscaler's kind. */
 function targetOf(root: MapNode): MapNode | undefined {
   const spec = mapAt(root, 'spec');
   switch (textAt(root, 'kind')) {
@@ -34,7 +34,7 @@ function targetOf(root: MapNode): MapNode | undefined {
   }
 }
 
-/** The findings of a file's autoscalers that are set on a part of a TiDB cluster. */
+/** Returns the findings for a file's autoscalers that target a part of a TiDB cluster. */
 export function checkAutoscalers(parsed: ParsedFile): Finding[] {
   const roots = parsed.documents.map(({ root }) => asMap(root)).filter((root) => root !== undefined);
   const targets = roots.map(targetOf).filter((target) => target !== undefined);

@@ -27,7 +27,7 @@ export const manifestCodes: readonly Described[] = [
     severity: 'information',
     title: tr('A field or a kind of a younger TiDB Operator'),
   },
-  // These are for a manifest whose fields are all known.
+  // The following codes come from validating the values of known fields.
   { code: 'operator/required', severity: 'error', title: tr('A field that must be there') },
   {
     code: 'operator/unsupported-value',

@@ -1,4 +1,4 @@
-/** Scalars as Kubernetes reads them: YAML 1.1 turned into JSON. */
+/** Decodes scalars as Kubernetes does, which converts YAML 1.1 to JSON. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { readInteger, resolveScalar } from '../../../base/text/tree/scalar';
@@ -17,14 +17,14 @@ export function jsonType(node: YamlNode | undefined): JsonType {
   return type === 'timestamp' ? 'string' : type;
 }
 
-/** Returns a whole number as the API server takes it, which is without quotes. */
+/** Returns an integer as the API server reads it. Returns undefined for a quoted number. */
 function integerOf(node: YamlNode | undefined): number | undefined {
   const scalar = asScalar(node);
   const read = scalar && readInteger(scalar, 'kubernetes');
   return read?.ok ? read.value : undefined;
 }
 
-/** Does the same for the value of a key. */
+/** Returns the value of a key as an integer, or undefined if the API server would not read it as one. */
 export function integerAt(map: MapNode | undefined, key: string): number | undefined {
   return integerOf(find(map, key)?.value);
 }

@@ -1,15 +1,18 @@
-/** Which documents of a file are TidbClusters of TiDB Operator v1. */
+/** Detects the TidbClusters of TiDB Operator v1 in a file. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
 import { kindOf, objectsOf } from './kind';
 
-/** The TidbClusters of a document: itself, or the items of a `List`. */
+/** Returns the TidbClusters of a document: the document itself, or the items of a `List`. */
 export function detectTidbClusters(root: YamlNode | undefined): MapNode[] {
   return objectsOf(root).filter(isTidbCluster);
 }
 
-/** `kind` decides; an `apiVersion` of another group means another thing of the same name. One is being typed at times. */
+/**
+ * Returns whether an object is a TidbCluster. A missing or half-typed `apiVersion` is accepted, but not another API
+ * group.
+ */
 function isTidbCluster(map: MapNode): boolean {
   if (kindOf(map) !== 'TidbCluster') return false;
   const apiVersion = textAt(map, 'apiVersion');

@@ -1,7 +1,8 @@
 /**
- * The labels that Pods get from their Nodes. TiDB Operator copies the values of PD's location labels from the Node of each Pod
- * (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go). The plan's `hosts` can state them. Where it does
- * not, Pods that a manifest spreads evenly are assumed to stand in the zones in turn, each on a Node of its own.
+ * Derives the labels that Pods get from their Nodes. TiDB Operator copies the values of PD's location labels from
+ * each Pod's Node (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go). The plan's `hosts`
+ * can state them. Otherwise, evenly spread Pods are assumed to be placed round-robin over the zones, one on each
+ * Node.
  */
 import { sum } from '../../../base/collections/sum';
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
@@ -15,8 +16,8 @@ export function withDomains(cluster: Cluster): Cluster {
 }
 
 /**
- * Returns the cluster with the labels of its Pods. Those in `plannedDomains` outrank every assumption. The sites name the zones of
- * Pods that a manifest spreads evenly without naming any.
+ * Returns the cluster with the labels of its Pods. Labels in `plannedDomains` override every assumption. `sites`
+ * supplies the zones for Pods that a manifest spreads evenly without naming any zone.
  */
 export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
   const { kubernetes } = cluster;
@@ -43,7 +44,10 @@ export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
     : { ...cluster, instances, kubernetes: { ...kubernetes, podSets } };
 }
 
-/** Returns a later state of a cluster in which the Pods stay where the plan or a dump has them today, unless its own plan moves them. */
+/**
+ * Returns the `later` cluster with each Pod in today's location, from the plan or a dump, unless the later plan moves
+ * it.
+ */
 export function withPodsKept(later: Cluster, today: Cluster, sites: readonly Site[]): Cluster {
   if (later.kubernetes === undefined || later.running !== undefined) return later;
   const levels = later.replication.locationLabels.value;
@@ -64,7 +68,10 @@ export function withPodsKept(later: Cluster, today: Cluster, sites: readonly Sit
     : withSites({ ...later, instances }, sites);
 }
 
-/** Says whether `sites` in a plan would place stores. Names alone do not, if PD has other levels than the zone and the host. */
+/**
+ * Returns whether `sites` in a plan would locate any store. Zone names are not enough if PD has levels besides zone
+ * and host.
+ */
 export function takesSites(cluster: Cluster): boolean {
   const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
   const placed = ({ instances }: Cluster) => instances.filter(({ labels }) => zoneLabel(labels)).length;
@@ -87,7 +94,7 @@ function dumpedPods({ running }: Cluster): ReadonlySet<string> {
   return new Set([...(running?.storeOf.keys() ?? [])].map(({ id }) => id));
 }
 
-/** Returns those labels of a Node that are location labels, under the names of these levels. `zone` is `topology.kubernetes.io/zone`. */
+/** Returns a Node's labels that match the levels, renamed to the levels. `zone` matches `topology.kubernetes.io/zone`. */
 export function statedLabels(ofNode: readonly Label[] | undefined, levels: readonly string[]): Label[] {
   return levels.flatMap((level) => {
     const isAlias = [isRegionKey, isZoneKey, isHostKey].find((is) => is(level));
@@ -98,10 +105,10 @@ export function statedLabels(ofNode: readonly Label[] | undefined, levels: reado
 
 type LabelsByPod = ReadonlyMap<string, readonly Label[]>;
 
-/** Fewer zones than this are more likely a list that is not finished than all that Kubernetes has. */
+/** The fewest zones that count as complete. A plan with fewer is more likely unfinished. */
 const zonesLeast = 3;
 
-/** Returns the zones in which the plan has Pods. They stand for `sites` where there are none. */
+/** Returns the zones in which the plan places Pods. They are the fallback if the plan has no `sites`. */
 function sitesOfPods(stated: LabelsByPod, hasSites: boolean): Site[] {
   const sites = [...stated.values()].flatMap((labels): Site[] => {
     const [zone, region] = [zoneLabel(labels), labels.find(({ key }) => isRegionKey(key))];
@@ -112,7 +119,7 @@ function sitesOfPods(stated: LabelsByPod, hasSites: boolean): Site[] {
   return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= zonesLeast ? sites : [];
 }
 
-/** What a manifest or a dump says of a Pod comes first, then the plan, and then what is assumed. */
+/** Adds labels to a Pod. Labels from a manifest or a dump override the plan's, which override assumed labels. */
 function withLabels(pod: Instance, stated: readonly Label[], assumed: readonly Label[]): Instance {
   if (stated.length + assumed.length === 0) return pod;
   const labels = [...pod.labels.filter(({ where }) => where !== 'scheduling')];
@@ -125,12 +132,12 @@ function zoneLabel(labels: readonly Label[] | undefined): Label | undefined {
   return labels?.find(({ key }) => isZoneKey(key));
 }
 
-/** The constraint that spreads Pods over zones that nothing names. A skew above 1 does not say how many each zone gets. */
+/** Returns the constraint that spreads Pods over unnamed zones. A skew above 1 is ignored, as it leaves the counts open. */
 export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
   return zones === undefined ? spread.find((one) => isZoneSpread(one) && one.maxSkew === 1) : undefined;
 }
 
-/** Returns a value of each level for the Pods. It returns none if a level or the zone of a store cannot be told. */
+/** Returns a label of each level for each Pod. Returns no labels at all if any level of a TiKV Pod is unknown. */
 function assumedLabels(
   podSets: readonly PodSet[],
   levels: readonly string[],
@@ -165,7 +172,7 @@ function assumedLabels(
   return podSets.some(({ role, instances }) => role === 'tikv' && instances.length > 0) ? labels : new Map();
 }
 
-/** `topology.kubernetes.io/region`, or a label of that name. */
+/** Returns whether a level is `region`, with or without a prefix such as `topology.kubernetes.io/`. */
 export function isRegionKey(level: string): boolean {
   return /(?:^|\/)region$/.test(level);
 }
@@ -179,8 +186,9 @@ function placeLabel(key: string, value: string, at: Label['valueAt'], { head }: 
 }
 
 /**
- * Returns the zone of each Pod whose zone is not `stated`. One after the other goes to the zone that is furthest below its share,
- * empty ones first (pkg/utils/topology/scheduler.go). With equal weights that is also what a strict spread allows.
+ * Returns the zone of each Pod whose zone is not `stated`. Each Pod in turn is placed in the zone that is furthest
+ * below its share, empty zones first (pkg/utils/topology/scheduler.go). With equal weights, this matches a strict
+ * spread.
  */
 export function zonesInTurn(
   stated: readonly (string | undefined)[],

@@ -1,4 +1,4 @@
-/** Objects of TiDB Operator v2 as the API server and the chart's admission policies judge them. */
+/** Validates objects of TiDB Operator v2 as the API server and the chart's admission policies do. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
@@ -25,7 +25,7 @@ const shrunk = tr(
   'The volume shrinks from {before} to {text}, which the admission policy of TiDB Operator’s chart refuses. Keep its size.',
 );
 
-/** All that is refused in an object of `core.pingcap.com`; `old` is what is updated. */
+/** Returns the errors in an object of `core.pingcap.com`. For an update, `old` is the existing object. */
 export function checkGroup(root: MapNode, old?: MapNode): Finding[] {
   const kind = kindOf(root);
   const schema = schemaOf(groupsApi, kind);
@@ -48,20 +48,20 @@ export function checkGroup(root: MapNode, old?: MapNode): Finding[] {
   ];
 }
 
-/** What may stand in a group's `spec.template.spec`. */
+/** Returns the names of the fields of a group's `spec.template.spec`. */
 function templateFields(schema: Schema): string[] {
   const template = fieldSchema(fieldSchema(schema, 'spec'), 'template');
   return Object.keys(fieldSchema(template, 'spec')?.fields ?? {});
 }
 
-/** A field of the Pods that stands two levels too high, as TiDB Operator's own pages have it in places. */
+/** Rewords the finding for a Pod field that is in `spec` and not in the template, as in some of TiDB Operator's docs. */
 function besideTemplate(finding: Finding, ofPods: ReadonlySet<string>): Finding {
   const key = /^spec\.(\w+)$/.exec(finding.upstreamPath ?? '')?.[1] ?? '';
   if (finding.code !== 'operator/unknown-field' || !ofPods.has(key)) return finding;
   return { ...finding, message: message(messages.inTemplate, { key }), fixes: [] };
 }
 
-/** A required field that stands two levels too high: to say both would tell one mistake twice. */
+/** Returns whether a missing required field is present in `spec` instead. That mistake has its own finding. */
 function isMisplaced({ code, upstreamPath = '' }: Finding, root: MapNode): boolean {
   const key = /^spec\.template\.spec\.(\w+)$/.exec(upstreamPath)?.[1];
   if (code !== 'operator/required' || key === undefined) return false;
@@ -72,14 +72,14 @@ function templated(root: MapNode): boolean {
   return find(mapAt(root, 'spec'), 'template') !== undefined;
 }
 
-/** What describes the Pod: of a group its template, of an instance its own spec. */
+/** Returns the map that describes the Pod: the template's spec for a group, or the spec of an instance. */
 export function podSpec(root: MapNode): MapNode | undefined {
   const spec = mapAt(root, 'spec');
   const template = mapAt(spec, 'template');
   return template === undefined ? spec : mapAt(template, 'spec');
 }
 
-/** charts/tidb-operator/templates/webhook.yaml: on unless the chart sets `webhook.create: false`. */
+/** Checks volume sizes like charts/tidb-operator/templates/webhook.yaml, which is on unless `webhook.create` is false. */
 function checkVolumes(spec: MapNode | undefined, old: MapNode | undefined, path: string): Finding[] {
   const sizes = new Map(
     itemsOf(old, 'volumes').map(({ map }) => [textOf(map, 'name'), textOf(map, 'storage')]),

@@ -1,8 +1,8 @@
-/** TidbClusters that share one PD: each of them is a part of a heterogeneous cluster. */
+/** Joins TidbClusters that share one PD. Each is a part of a heterogeneous cluster. */
 import type { Cluster } from '../../cluster/cluster';
 import { podIds } from './pod-address';
 
-/** The cluster that `part` joins by its `spec.cluster`, of those at hand. */
+/** Returns the cluster among `clusters` that `part` joins through its `spec.cluster`, if exactly one matches. */
 export function baseOf(part: Cluster, clusters: readonly Cluster[]): Cluster | undefined {
   const joins = part.kubernetes?.joins;
   if (joins === undefined) return undefined;
@@ -16,7 +16,7 @@ export function baseOf(part: Cluster, clusters: readonly Cluster[]): Cluster | u
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** The base with the Pods and sections of all its parts; PD's settings are the base's. */
+/** Returns the base with the Pods and sections of all its parts. PD's settings come from the base. */
 export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
   const all = withUniqueIds([base, ...parts]);
   const instances = all.flatMap(({ instances: own, kubernetes: { namespace = '' } = {} }) =>
@@ -37,7 +37,7 @@ export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
   };
 }
 
-/** TidbClusters of one name in several namespaces have Pods of one name. Their ids get the namespace. */
+/** Adds the namespace to Pod ids that would collide, because their TidbClusters have one name in several namespaces. */
 function withUniqueIds(all: readonly Cluster[]): readonly Cluster[] {
   if (new Set(all.map(({ name }) => name)).size === all.length) return all;
   const addressOf = (pod: string, { kubernetes }: Cluster) => ({

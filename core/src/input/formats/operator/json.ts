@@ -1,4 +1,4 @@
-/** A manifest as the JSON that the API server judges: scalars of YAML 1.1, defaults filled in. */
+/** Converts a manifest to the JSON that the API server validates, with YAML 1.1 scalars and with defaults filled in. */
 
 import type { Json } from '../../../base/text/json/value';
 import type { YamlNode } from '../../../base/text/tree/node';
@@ -6,7 +6,7 @@ import { resolveScalar } from '../../../base/text/tree/scalar';
 import { entries, resolve } from '../../../base/text/tree/walk';
 import { type Schema, schemaRow } from '../../schemas/operator/schema';
 
-/** The value with the defaults of its schema; nothing where nothing, or a null, stands. */
+/** Returns a value with its schema's defaults. Returns undefined for a missing or null value without a default. */
 export function effectiveJson(node: YamlNode | undefined, schema: Schema | undefined): Json | undefined {
   const found = resolve(node);
   switch (found?.kind) {
@@ -35,7 +35,7 @@ export function effectiveJson(node: YamlNode | undefined, schema: Schema | undef
   }
 }
 
-/** The schema of a field of an object, named or of its values. */
+/** Returns the schema of an object's field: that of the named field, or else the common schema of all values. */
 export function fieldSchema(schema: Schema | undefined, name: string): Schema | undefined {
   const fields = schema?.fields;
   const row = fields !== undefined && Object.hasOwn(fields, name) ? fields[name] : schema?.values;

@@ -1,4 +1,4 @@
-/** A TidbCluster as `check` tells of it: what is refused, but for what an excerpt leaves out. */
+/** Validates a TidbCluster for `check`. Fields that an excerpt leaves out are not reported. */
 
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode } from '../../../base/text/tree/node';
@@ -15,13 +15,13 @@ import { validateTidbCluster } from './validate/validate';
 import { refusedAtCreation, refusedAtUpdate } from './webhook';
 
 /**
- * What the API server and TiDB Operator refuse, and as warnings what the webhook would: it is off by default. `fragment`:
- * the manifest shows a part of a cluster.
+ * Returns the errors of the API server and TiDB Operator. The webhook's errors are warnings, because the webhook is
+ * off by default. `fragment` is true if the manifest has only a part of a cluster.
  */
 export function judgeManifest(root: MapNode, fragment: boolean): Finding[] {
   const spec = mapAt(root, 'spec');
   const isPart = fragment && find(spec, 'cluster') === undefined;
-  // An overlay, a page's excerpt: the rest has what is not here.
+  // An overlay or an excerpt from a page may omit fields that the full manifest has.
   const isExcerpt = isPart || (spec !== undefined && lacksReplicas(spec));
   const refused = [...checkTidbCluster(root), ...validateTidbCluster(root)];
   const byWebhook = refusedAtCreation(root).filter(
@@ -33,7 +33,7 @@ export function judgeManifest(root: MapNode, fragment: boolean): Finding[] {
   ];
 }
 
-/** It tells of a field that is not there: a patch leaves it to the manifest that it is laid over. */
+/** Returns whether a finding is about a missing field. A patch may omit fields that its base manifest has. */
 export function isLeftOut({ code, message: said, upstreamPath }: Finding): boolean {
   return (
     code === 'operator/required' ||
@@ -47,7 +47,7 @@ function lacksReplicas(spec: MapNode): boolean {
   return componentsOf(spec).some(({ map }) => find(map, 'replicas') === undefined);
 }
 
-/** What is wrong with the step from `old` to `root`, two states of one object; not what is wrong with `root` by itself. */
+/** Returns the findings for the update of an object from `old` to `root`. Faults of `root` itself are not included. */
 export function judgeUpdate(root: MapNode, old: MapNode): Finding[] {
   if (textAt(root, 'kind') === 'TidbCluster') {
     const risks = [

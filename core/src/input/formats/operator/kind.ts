@@ -1,4 +1,4 @@
-/** What kind an object of TiDB Operator is, also while its name is being typed. */
+/** Determines the kind of a TiDB Operator object, even if the kind is misspelt or half typed. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
@@ -10,7 +10,7 @@ import { components } from '../../schemas/operator/tidb-cluster';
 import * as messages from './messages';
 import { problem } from './problem';
 
-/** The objects of a document: itself, or the items of a `List`. */
+/** Returns the objects of a document: the document itself, or the items of a `List`. */
 export function objectsOf(root: YamlNode | undefined): MapNode[] {
   const map = asMap(root);
   if (map === undefined) return [];
@@ -19,7 +19,7 @@ export function objectsOf(root: YamlNode | undefined): MapNode[] {
   return items.flatMap((item) => asMap(item) ?? []);
 }
 
-/** The kind that is written; where its group has none of that name, the one that can only be meant, if any. */
+/** Returns an object's kind. If its API group has no such kind, returns the only plausible kind, or '' if there is none. */
 export function kindOf(map: MapNode): string {
   const known = unknownIn(map);
   if (known === undefined) return textAt(map, 'kind') ?? '';
@@ -32,12 +32,12 @@ export function kindOf(map: MapNode): string {
   return second?.length === first.length ? '' : first;
 }
 
-/** Whether a `spec` has components with a number of Pods, as nothing but a TidbCluster's has. */
+/** Returns whether a `spec` has components with `replicas`. Only a TidbCluster has those. */
 function hasPods(spec: MapNode | undefined): boolean {
   return components.some(({ key }) => find(mapAt(spec, key), 'replicas') !== undefined);
 }
 
-/** The kinds that a name may be the beginning of, else the one that it is a slip of. */
+/** Returns the kinds that start with `name`, or else the kind that is spelled most like it. */
 function meantBy(name: string, known: readonly string[]): readonly string[] {
   const begun = known.filter((kind) => kind.toLowerCase().startsWith(name.toLowerCase()));
   if (begun.length > 0) return begun;
@@ -45,7 +45,7 @@ function meantBy(name: string, known: readonly string[]): readonly string[] {
   return near === undefined ? [] : [near];
 }
 
-/** The kinds of an object's group, where what it says is none of them. */
+/** Returns the kinds of an object's API group if the object's kind is not among them, and undefined otherwise. */
 function unknownIn(map: MapNode): readonly string[] | undefined {
   const known = kindsByGroup.get(groupOf(map));
   if (known === undefined || scalarAt(map, 'kind')?.template) return undefined;
@@ -57,7 +57,7 @@ function groupOf(map: MapNode): string {
   return apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
 }
 
-/** An object of a group of TiDB Operator, the kind of which the group does not have. */
+/** An object whose kind does not exist in its TiDB Operator API group. */
 export interface UnknownKind {
   readonly group: string;
   readonly finding: Finding;

@@ -1,4 +1,4 @@
-/** Keys of the configuration that TiDB Operator v2 sets itself: an instance whose file has one never starts. */
+/** Reports configuration keys that TiDB Operator v2 sets itself. An instance whose configuration has one never starts. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
@@ -24,7 +24,7 @@ const managed = tr(
 
 const removal = tr('Remove {key}');
 
-/** `spec` describes the Pods: a group's template, or an instance's own. */
+/** Returns a finding for each managed key. `spec` is the spec of a group's template or of an instance. */
 export function checkManagedKeys(kind: string, spec: MapNode, path: string): Finding[] {
   const component = kind.replace(/Group$/, '');
   const keys = managedKeys[component] ?? [];
@@ -44,7 +44,7 @@ export function checkManagedKeys(kind: string, spec: MapNode, path: string): Fin
   return [...refused('config', isManaged), ...refused('proxyConfig', ({ key }) => ofProxy.includes(key))];
 }
 
-/** Without the key, where its lines can be taken out: TOML has other rules for that than a map. */
+/** Returns a fix that removes the key from the TOML text or the YAML map, if that is possible. */
 function removalOf({ key, map, pair }: ConfigEntry, config: YamlNode | undefined): Fix[] {
   const edits = config?.kind === 'scalar' ? removeTomlKey(config, key.split('.')) : removePair(map, pair);
   return edits.length === 0 ? [] : [{ title: message(removal, { key }), safe: true, edits }];

@@ -1,4 +1,4 @@
-/** What is said of a manifest that the API server or TiDB Operator would not take. */
+/** Holds the messages for manifests that the API server or TiDB Operator would reject. */
 import { type Template, tr } from '../../../base/messages/message';
 
 type Sentences = Readonly<Record<string, Template>>;

@@ -1,4 +1,4 @@
-/** Objects of TiDB Operator v1 that watch a TidbCluster, and are no part of it. */
+/** Reads the objects of TiDB Operator v1 that monitor a TidbCluster but are not part of it. */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
@@ -13,7 +13,7 @@ import { itemsOf } from './validate/component';
 
 const kinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
 
-/** The cluster with those objects of the files that name it in `spec.clusters`. */
+/** Returns the cluster with the monitoring objects that name it in `spec.clusters`. */
 export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
   const { kubernetes } = cluster;
   const monitors = monitorsOf(cluster, files);
@@ -22,7 +22,10 @@ export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cl
     : cluster;
 }
 
-/** The cluster with the Prometheus of its TidbMonitors. One with shards is left out, since no file says what each scrapes. */
+/**
+ * Returns the cluster with its TidbMonitors' Prometheus Pods. A sharded monitor is skipped: no file says what each
+ * shard scrapes.
+ */
 export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
   const { kubernetes } = cluster;
   const prometheus = monitorsOf(cluster, files).flatMap(prometheusOf);
@@ -31,7 +34,7 @@ export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): 
     : cluster;
 }
 
-/** The cluster as sizing sees it: with those Pods among its instances. */
+/** Returns the cluster with the Prometheus Pods added to its instances, for sizing. */
 export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
   const all = cluster.kubernetes?.prometheus;
   if (all === undefined) return cluster;
@@ -42,7 +45,7 @@ export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
   };
 });
 
-/** Whether a file has a TidbMonitor whose Prometheus is sized with the cluster. */
+/** Returns whether a file has a TidbMonitor whose Prometheus is sized with the cluster. */
 export function hasPrometheusOf(cluster: Cluster, file: ParsedFile): boolean {
   return monitorsOf(cluster, [file]).some((root) => prometheusOf(root).length > 0);
 }
@@ -67,7 +70,7 @@ function prometheusOf(root: MapNode): MonitorPods[] {
   const name = textAt(mapAt(root, 'metadata'), 'name') ?? '';
   const replicas = scalarAt(spec, 'replicas');
   const node = asMap(pair.value);
-  // Without `persistent`, the metrics lie on the Node's own disk.
+  // Without `persistent`, the metrics are stored on the Node's own disk.
   const isPersistent = booleanOf(textAt(spec, 'persistent'), 'kubernetes') === true;
   const diskBytes = isPersistent ? quantityAt(spec, 'storage') : undefined;
   const section = { role: 'monitoring', name: `TidbMonitor ${name}`, key: pair.key, place: pair } as const;
@@ -84,14 +87,17 @@ function prometheusOf(root: MapNode): MonitorPods[] {
   return [{ section, instances }];
 }
 
-/** How long a TidbMonitor's `prometheus` keeps metrics. With 0 that is 15 days. Source: TiDB Operator v1.6, pkg/monitor/monitor/util.go. */
+/**
+ * Returns how many days a TidbMonitor's `prometheus` keeps metrics. 0 means 15 days. Source: TiDB Operator v1.6,
+ * pkg/monitor/monitor/util.go.
+ */
 export function keptDays(prometheus: MapNode | undefined): number {
   return daysOf(textAt(prometheus, 'retentionTime') ?? `${textAt(prometheus, 'reserveDays') ?? 0}d`) || 15;
 }
 
 const unitDays: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
 
-/** A duration of Prometheus, such as `1w3d`. */
+/** Converts a Prometheus duration such as `1w3d` to days. */
 export function daysOf(time: string): number {
   return [...time.matchAll(/(\d+)(ms|[a-z])/g)].reduce(
     (sum, [, count, unit = '']) => sum + Number(count) * (unitDays[unit] ?? 0),

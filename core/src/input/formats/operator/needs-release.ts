@@ -1,4 +1,4 @@
-/** Kinds, and fields of a group or instance, that older releases of TiDB Operator v2 do not have. */
+/** Reports the kinds and fields that older releases of TiDB Operator v2 do not have. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Finding } from '../../../base/findings/finding';
@@ -25,7 +25,7 @@ interface Young {
   readonly since: string;
 }
 
-/** One finding for an object and a release, at the first such field. Which release runs is not in the file. */
+/** Returns one finding for each required release, at its first field. The file does not say which release is installed. */
 export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
   const since = fieldSince(kind, '');
   const named = find(root, 'kind');
@@ -47,7 +47,7 @@ function needsRelease(at: Place, template: Template, details?: Details): Finding
   return newFinding('operator/needs-release', 'information', at, template, details);
 }
 
-/** The CRDs of v2.0 require the `type` of a volume's mount; those of v2.2 do not. */
+/** Reports mounts without a `type`. The CRDs of v2.0 require the type, and those of v2.2 do not. */
 export function untypedMounts(root: MapNode): Finding[] {
   return itemsOf(asMap(findPath(root, 'spec.template.spec')?.value), 'volumes')
     .flatMap(({ map }) => itemsOf(map, 'mounts'))

@@ -1,12 +1,12 @@
-/** The addresses under which Pods advertise themselves, and the ids that tell Pods of one name apart. */
+/** Parses the addresses that Pods advertise, and builds ids that distinguish Pods of the same name. */
 
 import { groupBy } from '../../../base/collections/maps';
 
-/** A Pod by its whole address. What is not known is empty. */
+/** The parts of a Pod's address. An unknown part is empty. */
 export interface PodAddress {
   readonly pod: string;
   readonly namespace: string;
-  /** Of the Kubernetes cluster, such as `east.local`. */
+  /** The domain of the Kubernetes cluster, such as `east.local`. */
   readonly domain: string;
 }
 
@@ -15,24 +15,27 @@ export interface PodAddress {
  * startscript/v1/template.go). Version 2 leaves out `.svc` by default (v2.0.0, pkg/apiutil/core/v1alpha1).
  */
 const advertised = /^(([a-z\d-]+)-[a-z\d]+)\.\2-peer\.([a-z\d-]+)(?:\.svc(?:\.([a-z\d.-]*?))?)?\.?(?::\d+)?$/;
-/** Any other headless service, such as Pump's. */
+/** Matches an address in any other headless service, such as Pump's. */
 const inService = /^(([a-z\d-]+)-[a-z\d]+)\.[a-z\d-]+\.([a-z\d-]+)\.svc(?:\.([a-z\d.-]*?))?\.?(?::\d+)?$/;
 
-/** Undefined for the address of a machine. */
+/** Parses the address of a Pod. Returns undefined for the address of a machine. */
 export function parsePodAddress(address: string): PodAddress | undefined {
   const text = address.toLowerCase();
   const [, pod, , namespace = '', domain = ''] = advertised.exec(text) ?? inService.exec(text) ?? [];
   return pod === undefined ? undefined : { pod, namespace, domain };
 }
 
-/** Whether both can be one Pod: they differ in nothing that both know. */
+/** Returns whether two addresses may be the same Pod: all parts that both have are equal. */
 export function mayBeSamePod(one: PodAddress, other: PodAddress): boolean {
   const agree = (key: 'namespace' | 'domain') =>
     one[key] === '' || other[key] === '' || one[key] === other[key];
   return one.pod === other.pod && agree('namespace') && agree('domain');
 }
 
-/** Gives the id of each of these Pods: its name. Pods of one name add their namespace, and if need be their domain. */
+/**
+ * Returns a function that gives each Pod's id. The id is its name, plus its namespace and domain if needed for
+ * uniqueness.
+ */
 export function podIds(all: readonly PodAddress[]): (address: PodAddress) => string {
   const byName = groupBy(all, ({ pod }) => pod);
   return ({ pod, namespace, domain }) => {
@@ -44,7 +47,7 @@ export function podIds(all: readonly PodAddress[]): (address: PodAddress) => str
   };
 }
 
-/** What an id of `podIds` says of its Pod. */
+/** Parses an id that `podIds` made. */
 export function parsePodId(id: string): PodAddress {
   const [pod = '', namespace = '', ...domain] = id.toLowerCase().split('.');
   return { pod, namespace, domain: domain.join('.') };

@@ -1,4 +1,4 @@
-/** The labels of a TidbCluster's Pods, and selectors that are meant for them. */
+/** Computes the labels of a TidbCluster's Pods, and matches selectors against them. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar, asSequence, entries, find, mapAt, textAt } from '../../../base/text/tree/walk';
@@ -6,7 +6,10 @@ import { itemsOf } from './validate/component';
 
 export type PodLabels = ReadonlyMap<string, string>;
 
-/** TiDB Operator's own labels over those of the cluster and the component (pkg/apis/label/label.go; component_spec.go, Labels). */
+/**
+ * Returns a Pod's labels. TiDB Operator's own labels override those of the cluster and the component
+ * (pkg/apis/label/label.go; component_spec.go, Labels).
+ */
 export function podLabels(cluster: string, key: string, component: MapNode, spec: MapNode): PodLabels {
   const own = [spec, component].flatMap((map) => entries(mapAt(map, 'labels')));
   return new Map([
@@ -18,11 +21,14 @@ export function podLabels(cluster: string, key: string, component: MapNode, spec
   ]);
 }
 
-/** Labels that Pods get one by one, with values of their own. */
+/** Matches the labels whose values differ from Pod to Pod. */
 const ofSinglePods =
   /^(?:tidb\.pingcap\.com|apps\.kubernetes\.io|statefulset\.kubernetes\.io)\/|^controller-revision-hash$/;
 
-/** Whether a `labelSelector` picks Pods with these labels. None picks no Pod, an empty one all; a template may pick any. */
+/**
+ * Returns whether a `labelSelector` matches these labels. A missing selector matches no Pod, an empty selector
+ * matches all, and a template value is assumed to match.
+ */
 export function selects(selector: MapNode | undefined, labels: PodLabels): boolean {
   if (selector === undefined) return false;
   const equal = entries(mapAt(selector, 'matchLabels')).every(({ key, value }) => {

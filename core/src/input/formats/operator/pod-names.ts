@@ -1,16 +1,16 @@
-/** The names of the Pods of a TidbCluster's component. */
+/** Computes the names of the Pods of a TidbCluster's component. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
 
-/** The annotation in which `import` lists Pods whose names are not CLUSTER-COMPONENT-0 and so on. */
+/** Returns the annotation in which `import` lists Pods whose names are not CLUSTER-COMPONENT-0 and so on. */
 export function podsAnnotation(suffix: string): string {
   return `regionwise/${suffix}-pods`;
 }
 
 /**
- * The names that an import has listed, else the ordinals from 0 without those of `delete-slots` (TiDB Operator,
- * GetPodOrdinalsFromReplicasAndDeleteSlots).
+ * Returns the names that an import has listed, and then names with ordinals from 0, skipping those in `delete-slots`
+ * (TiDB Operator, GetPodOrdinalsFromReplicasAndDeleteSlots).
  */
 export function podNames(cluster: string, suffix: string, count: number, annotations?: MapNode): string[] {
   const listed = textAt(annotations, podsAnnotation(suffix))?.match(/[^\s,]+/g) ?? [];

@@ -1,4 +1,4 @@
-/** The Pods of a component as instances of the model. */
+/** Converts the Pods of a component to instances. */
 
 import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
@@ -51,7 +51,7 @@ export interface PodSource {
   readonly role: Role;
   readonly port: number;
   readonly component: MapNode | undefined;
-  /** What holds where the component says nothing. */
+  /** The cluster's spec. It is the fallback for settings that the component lacks. */
   readonly spec?: MapNode;
   readonly pair: Pair;
   readonly annotations?: MapNode | undefined;
@@ -83,18 +83,21 @@ export function readPods(source: PodSource): Instance[] {
   });
 }
 
-/** How many Pods `replicas` asks for; none where it cannot be read. A number in quotes is refused, but what it means is plain. */
+/** Returns how many Pods `replicas` asks for, or 0 if it is unreadable. A quoted number counts, although it is an error. */
 export function requestedPods(replicas: ScalarNode | undefined): number {
   return decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0;
 }
 
-/** How many Pods to model. Above the limit the cluster is refused (`exceededLimits`), and one Pod stands for the component. */
+/** Returns how many Pods to model. Above the limit it returns 1, because `exceededLimits` rejects the cluster anyway. */
 export function podCount(replicas: ScalarNode | undefined): number {
   const count = requestedPods(replicas);
   return count > limits.pods ? 1 : count;
 }
 
-/** TiFlash has two: its own under `config.config`, its learner's under `config.proxy`. */
+/**
+ * Returns a component's configuration. TiFlash has its own under `config.config`, and its learner's under
+ * `config.proxy`.
+ */
 export function configsOf(component: MapNode | undefined, role: Role, mounted?: YamlNode) {
   const config = mounted ?? find(component, 'config')?.value;
   if (role !== 'tiflash') {

@@ -1,4 +1,4 @@
-/** The findings about a manifest. */
+/** Creates the findings about a manifest. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { newFinding, type Severity } from '../../../base/findings/finding';
@@ -17,7 +17,7 @@ export function problem(
   return newFinding(code, 'error', at, template, { args, upstreamPath, fixes });
 }
 
-/** Returns a warning about what every layer accepts, and what a running cluster suffers from. */
+/** Returns a warning about a manifest that passes all validation but harms a running cluster. */
 export function risk(
   code: string,
   at: Place,

@@ -1,4 +1,4 @@
-/** The CPU, the memory and the data volume that TiDB Operator gives one Pod. */
+/** Computes the CPU, the memory and the data volume that TiDB Operator gives one Pod. */
 
 import { present } from '../../../base/collections/present';
 import type { Role } from '../../../base/facts/roles';
@@ -41,8 +41,8 @@ function containerOf(requests: MapNode | undefined, limits: MapNode | undefined,
 }
 
 /**
- * Returns what a Pod has. Only a limit bounds it: a request decides where the Pod is scheduled, and without a limit the
- * process sees and may use its whole Node. Kubernetes takes a limit of 0 as none.
+ * Returns a Pod's resources. Only a limit bounds a Pod. A request affects only scheduling, and without a limit the
+ * process may use its whole Node. Kubernetes treats a limit of 0 as no limit.
  */
 export function podResources(
   { requests, limits }: Container,
@@ -62,14 +62,14 @@ export function podResources(
 }
 
 /**
- * Says whether TiDB Operator v1 claims a volume of `requests.storage`. It drops that figure for all other components
- * (pkg/controller/controller_utils.go, ContainerResource and the callers of ParseStorageRequest).
+ * Returns whether TiDB Operator v1 claims a volume of `requests.storage` for a component. It ignores the field for
+ * the others (pkg/controller/controller_utils.go, ContainerResource and the callers of ParseStorageRequest).
  */
 export function claimsRequestedStorage(component: string): boolean {
   return component === 'pd' || component === 'tikv' || component === 'pump';
 }
 
-/** Returns the size of the volume that holds the data of a component of a TidbCluster, or nothing if it has none. */
+/** Returns the size of the data volume of a TidbCluster's component, or undefined if it has none. */
 export function componentDisk(component: MapNode | undefined, role: Role, spec?: MapNode) {
   if (role === 'tiflash') return claimedBytes(component);
   if (role === 'ticdc') {
@@ -83,15 +83,15 @@ export function componentDisk(component: MapNode | undefined, role: Role, spec?:
     ? quantityAt(mapAt(component, 'requests'), 'storage')
     : undefined;
   if (claimed === undefined || role !== 'tikv') return claimed;
-  // TiKV takes `limits.storage` as its capacity, and tells PD the smaller of that and its file system
-  // (components/raftstore/src/store/worker/pd.rs). A claim of a local volume gets a whole disk, whatever it asks for.
+  // TiKV uses `limits.storage` as its capacity, and reports the smaller of that and its file system's size to PD
+  // (components/raftstore/src/store/worker/pd.rs). A claim of a local volume gets a whole disk, whatever it requests.
   const capacity = quantityAt(mapAt(component, 'limits'), 'storage');
   if (capacity === undefined || capacity.value <= 0) return claimed;
   const storageClass = textOf(component, 'storageClassName') ?? textOf(spec, 'storageClassName');
   return isLocalClass(storageClass ?? '') || capacity.value < claimed.value ? capacity : claimed;
 }
 
-/** Returns the size of the volume that holds the data of a group, or nothing if it has none. */
+/** Returns the size of a group's data volume, or undefined if it has none. */
 export function groupDisk(pods: MapNode, role: Role): Sourced<number> | undefined {
   if (role === 'ticdc') {
     const volumes = itemsOf(pods, 'volumes').map(({ map }) => ({
@@ -123,7 +123,7 @@ function sorterVolume(pods: MapNode | undefined, volumes: readonly Volume[]): So
   return volumes.find(({ paths }) => paths.some((path) => path && isUnder(directory, path)))?.size;
 }
 
-/** Returns the sum of TiFlash's volumes. Where one cannot be read the sum would mislead, so there is none. */
+/** Returns the total size of TiFlash's volumes, or undefined if any size is unreadable. */
 function claimedBytes(component: MapNode | undefined): Sourced<number> | undefined {
   const claims = asSequence(find(component, 'storageClaims')?.value);
   if (claims === undefined || claims.items.length === 0) return undefined;
@@ -136,12 +136,12 @@ function claimedBytes(component: MapNode | undefined): Sourced<number> | undefin
   return fromFile(sum, claims);
 }
 
-/** Returns the quantity under a key, where it can be read. */
+/** Returns the quantity under a key, or undefined if it is missing or invalid. */
 export function quantityAt(map: MapNode | undefined, key: string): Sourced<number> | undefined {
   return quantityOf(scalarAt(map, key));
 }
 
-/** Returns the quantity that a scalar spells, where it can be read. */
+/** Returns the quantity in a scalar, or undefined if it is missing or invalid. */
 export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | undefined {
   const value = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
   return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
@@ -151,7 +151,7 @@ function namedIn(map: MapNode | undefined, list: string, name: string): MapNode 
   return itemsOf(map, list).find((item) => textOf(item.map, 'name') === name)?.map;
 }
 
-/** Whether a storage class stands for disks of the Nodes, as far as its name tells: nothing in it says so for certain. */
+/** Returns whether the name of a storage class suggests local disks. This is only a heuristic. */
 export function isLocalClass(name: string): boolean {
   return /(?:^|-)(?:local|hostpath|instance-?store|ephemeral)(?:-|$)/i.test(name);
 }

@@ -1,4 +1,4 @@
-/** Where a manifest lets its Pods run: spread constraints, affinity, selectors. */
+/** Reads the scheduling constraints of a manifest: spread constraints, affinity and node selectors. */
 
 import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
 import {
@@ -20,8 +20,8 @@ const required = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /**
- * Of a component of a TidbCluster: its own list of constraints replaces the cluster's, and so does its affinity; of two
- * selectors both hold (pkg/apis/pingcap/v1alpha1/component_spec.go).
+ * Returns the constraints of a TidbCluster's component. Its own spread constraints and affinity replace the
+ * cluster's, but both node selectors apply (pkg/apis/pingcap/v1alpha1/component_spec.go).
  */
 export function readScheduling(component: MapNode, spec: MapNode, labels: PodLabels): Scheduling {
   const hasSpread = itemsOf(component, 'topologySpreadConstraints').length > 0;
@@ -47,7 +47,7 @@ export function readScheduling(component: MapNode, spec: MapNode, labels: PodLab
   };
 }
 
-/** The constraints of a list, which TiDB Operator v1 always makes strict. */
+/** Returns the `topologySpreadConstraints` of a map. TiDB Operator v1 always makes them strict. */
 export function spreadOf(map: MapNode | undefined): Spread[] {
   return itemsOf(map, 'topologySpreadConstraints').flatMap((item): Spread[] => {
     const key = topologyKeyOf(item.map);
@@ -65,7 +65,7 @@ export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 
   return { apart: terms.length > 0, mustBeApart: terms.some(({ isRequired }) => isRequired) };
 }
 
-/** What says which Pods to avoid; a wish has it one level deeper. */
+/** Returns the required and the preferred anti-affinity terms. A preferred term is nested one level deeper. */
 function antiAffinityTerms(
   affinity: MapNode | undefined,
 ): readonly { readonly map: MapNode; readonly isRequired: boolean }[] {
@@ -77,7 +77,7 @@ function antiAffinityTerms(
   ];
 }
 
-/** `topology.kubernetes.io/zone`, its older spelling, or a label of that name. */
+/** Returns whether a key is `zone`, with or without a prefix such as `topology.kubernetes.io/`. */
 export function isZoneKey(key: string): boolean {
   return /(?:^|\/)zone$/.test(key);
 }
@@ -99,7 +99,10 @@ export function zoneIn(labels: MapNode | undefined): ScalarNode | undefined {
   return asScalar(entries(labels).find(({ key }) => isZoneKey(key.text))?.value);
 }
 
-/** Required node affinity: the terms are alternatives, so that only a single term narrows the zones for certain. */
+/**
+ * Returns the zones of a required node affinity. Its terms are alternatives, so this is undefined unless there is one
+ * term.
+ */
 export function requiredZones(affinity: MapNode | undefined, isSpread: boolean): Zones | undefined {
   const wanted = mapAt(affinity, 'nodeAffinity', required);
   const terms = itemsOf(wanted, 'nodeSelectorTerms');

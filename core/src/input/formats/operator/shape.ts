@@ -1,4 +1,4 @@
-/** A TidbCluster as the API server's schema sees it, with better words for the commonest faults. */
+/** Validates a TidbCluster against the API server's schema, with clearer messages for the most common faults. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { replacement } from '../../../base/findings/finding';
@@ -22,7 +22,7 @@ import { itemsOf } from './validate/component';
 
 const componentsByKey = new Map(components.map((component) => [component.key, component]));
 
-/** All that the API server refuses in a detected TidbCluster. */
+/** Returns all errors that the API server would report for a TidbCluster. */
 export function checkTidbCluster(root: MapNode): Finding[] {
   const findings = [...checkApiVersion(root, 'pingcap.com/v1alpha1')];
   const specPair = find(root, 'spec');
@@ -45,7 +45,7 @@ export function checkTidbCluster(root: MapNode): Finding[] {
   return findings;
 }
 
-/** What `missing-spec`, `beside-spec` and `replicas` say in words of their own. */
+/** Returns whether `missing-spec`, `beside-spec` or `replicas` reports the same fault with its own message. */
 function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   if (upstreamPath === undefined) return false;
   if (code === 'operator/required' && upstreamPath === 'spec') return true;
@@ -53,7 +53,7 @@ function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   return /^spec\.(?:pdms\[\d+\]|\w+)\.replicas$/.test(upstreamPath);
 }
 
-/** Replicas and configuration of each component, which have sentences of their own. */
+/** Checks the replicas and the configuration of each component. */
 function checkComponents(spec: MapNode): Finding[] {
   const findings: Finding[] = [];
   for (const pair of entries(spec)) {
@@ -70,7 +70,7 @@ function checkComponents(spec: MapNode): Finding[] {
   return findings;
 }
 
-/** What TiDB Operator cannot read of a configuration, or does not hand on. */
+/** Reports the parts of a configuration that TiDB Operator cannot read or does not pass on to the server. */
 function checkPassedOn(component: MapNode, name: string): Finding[] {
   const config = find(component, 'config')?.value;
   const parts =
@@ -111,7 +111,7 @@ function checkReplicas(head: Place, map: MapNode, path: string): Finding[] {
   return [problem(code, scalar, messages.replicas.wrong, { text: scalar.text }, where, fix)];
 }
 
-/** A component at the root; moving it is safe where `spec` has none of that name. */
+/** Returns the finding for a component at the root. Offers to move it if `spec` has no component of that name. */
 function beside(pair: Pair, specPair: Pair | undefined, spec: MapNode | undefined): Finding {
   const key = pair.key.text;
   const related =
@@ -120,7 +120,7 @@ function beside(pair: Pair, specPair: Pair | undefined, spec: MapNode | undefine
   return { ...problem('operator/beside-spec', pair.key, messages.besideSpec, { key }, key, fix), related };
 }
 
-/** Takes the lines of `pair` and puts them, indented, behind the last one of `spec`. Only for block style. */
+/** Returns a fix that moves the lines of `pair` to the end of `spec` and indents them. Only for block style. */
 function moveUnder(pair: Pair, spec: MapNode): Fix[] {
   const first = spec.pairs[0];
   if (spec.flow || first === undefined) return [];

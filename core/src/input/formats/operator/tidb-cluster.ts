@@ -1,4 +1,4 @@
-/** A TidbCluster manifest as a cluster of the model. */
+/** Converts a TidbCluster manifest to a `Cluster`. */
 
 import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/node';
 import { asMap, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
@@ -22,7 +22,7 @@ const withoutPdSettings: Shown = {
   states: new Map(),
 };
 
-/** Reads a detected TidbCluster; `place` is its document's. */
+/** Reads a detected TidbCluster. `place` is the place of its document. */
 export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place): Cluster {
   const metadata = mapAt(root, 'metadata');
   const spec = mapAt(root, 'spec');
@@ -102,7 +102,7 @@ function identityOf(
   };
 }
 
-/** `spec.version`, else a component's own, else the tag of an image. */
+/** Returns the version from `spec.version`, or else from a component, or else from the tag of an image. */
 function statedVersion(spec: MapNode | undefined): Sourced<string> | undefined {
   const tikv = mapAt(spec, 'tikv');
   const pd = mapAt(spec, 'pd');

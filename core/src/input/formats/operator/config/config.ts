@@ -1,4 +1,4 @@
-/** Configuration of a component in a manifest: TOML in a string of any style, or a map. */
+/** Reads a component's configuration in a manifest, which is either TOML in a string or a YAML map. */
 
 import { remembered } from '../../../../base/collections/remembered';
 import { type Json, toJson } from '../../../../base/text/json/value';
@@ -16,12 +16,12 @@ export const tomlOf = remembered((scalar: ScalarNode): ParsedToml => {
   return toml;
 });
 
-/** The scalar whose TOML a configuration is; nothing where the configuration is YAML. */
+/** Returns the scalar that a TOML configuration was parsed from, or undefined if the configuration is YAML. */
 export function tomlHostOf(config: MapNode): ScalarNode | undefined {
   return hosts.get(config);
 }
 
-/** The configuration as a tree, however it is written; nothing where there is none. */
+/** Returns a configuration as a tree, whether it is TOML or YAML. Returns undefined if there is none. */
 export function configTree(node: YamlNode | undefined): MapNode | undefined {
   const found = resolve(node);
   switch (found?.kind) {

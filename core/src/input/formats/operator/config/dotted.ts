@@ -1,4 +1,4 @@
-/** Dotted keys in the TOML of a TidbCluster, which TiDB Operator v1 cannot read. */
+/** Reports dotted keys in the TOML of a TidbCluster, which TiDB Operator v1 cannot read. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { message, type Template, tr } from '../../../../base/messages/message';
@@ -15,7 +15,10 @@ const messages: Record<'dotted' | 'more', Template> = {
   more: tr('Dotted too.'),
 };
 
-/** One finding for a text, at its first dotted key. Source: BurntSushi/toml v0.3.1, “bare keys cannot contain '.'”. */
+/**
+ * Returns one finding for a text, at its first dotted key. Source: BurntSushi/toml v0.3.1, “bare keys cannot contain
+ * '.'”.
+ */
 export function checkDotted(node: YamlNode | undefined, path: string): readonly Finding[] {
   const scalar = resolve(node);
   if (scalar?.kind !== 'scalar' || scalar.template || !scalar.text.includes('.')) return [];

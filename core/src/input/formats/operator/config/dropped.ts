@@ -1,4 +1,7 @@
-/** Configuration as a map, of which TiDB Operator v1 keeps old fields only. */
+/**
+ * Finds the settings that TiDB Operator v1 drops. If a configuration is a YAML map, it keeps only a fixed set of old
+ * fields.
+ */
 
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding } from '../../../../base/findings/finding';
@@ -18,7 +21,7 @@ interface Kept {
 interface Dropped {
   readonly key: string;
   readonly pair: Pair;
-  /** The field that becomes this key, if the map does not have it yet: `gcTTL` for `gc-ttl`. */
+  /** The field name to use instead, such as `gcTTL` for `gc-ttl`. Undefined if there is none or the map already has it. */
   readonly field: string | undefined;
 }
 
@@ -54,7 +57,10 @@ function keep(map: MapNode, fields: ConfigFields, above: string): Kept {
   return dropped.length === 0 && !isChanged ? { map, dropped } : { map: { ...map, pairs }, dropped };
 }
 
-/** The configuration that reaches the server: all of a text, the known fields of a map, under the server's names. */
+/**
+ * Returns the configuration that reaches the server: all of a TOML text, or a map's known fields under the server's
+ * names.
+ */
 export function keptConfig(node: YamlNode | undefined, component: ConfigComponent): MapNode | undefined {
   const map = resolve(node);
   return map?.kind === 'map' ? keptIn(map, component).map : configTree(node);
@@ -69,7 +75,7 @@ const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = 
   more: tr('{key} is dropped too.'),
 };
 
-/** One finding for a map, at the first key that never reaches the server. */
+/** Returns one finding for a map, at the first key that never reaches the server. */
 export function checkDropped(
   node: YamlNode | undefined,
   component: ConfigComponent,

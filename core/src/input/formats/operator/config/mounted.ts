@@ -1,4 +1,4 @@
-/** The settings of a component without `config`, as the Helm chart tidb-cluster renders them. */
+/** Finds the settings of a component without `config`, which the Helm chart tidb-cluster puts into a ConfigMap. */
 
 import type { MapNode, ParsedFile, YamlNode } from '../../../../base/text/tree/node';
 import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
@@ -6,15 +6,16 @@ import { objectsOf } from '../kind';
 
 const mounting = ['pd', 'tikv', 'tidb'];
 
-/** The end of the ConfigMap's name, which the chart writes into an annotation. */
+/** Returns the suffix of the ConfigMap's name, which the chart writes into an annotation. */
 export function digestOf(metadata: MapNode | undefined, component: string): string | undefined {
   const key = `pingcap.com/${component}.${textAt(metadata, 'name')}-${component}.sha`;
   return textAt(mapAt(metadata, 'annotations'), key) || undefined;
 }
 
 /**
- * The TOML in the ConfigMap that TiDB Operator mounts where it writes none itself, if the file has that ConfigMap. Its name is
- * CLUSTER-COMPONENT, and a suffix from an annotation (pkg/controller/controller_utils.go, MemberConfigMapName).
+ * Returns the TOML of the ConfigMap that TiDB Operator mounts for a component without `config`, if the file has it.
+ * The ConfigMap's name is CLUSTER-COMPONENT, plus a suffix from an annotation (pkg/controller/controller_utils.go,
+ * MemberConfigMapName).
  */
 export function mountedConfig(
   { documents }: ParsedFile,

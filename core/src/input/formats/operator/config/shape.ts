@@ -1,4 +1,4 @@
-/** TOML in a manifest that cannot be read. */
+/** Reports TOML syntax errors in a manifest. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
@@ -9,7 +9,7 @@ import { configSyntax } from '../messages';
 import { problem } from '../problem';
 import { tomlOf } from './config';
 
-/** The faulty lines of a component's configuration; TiFlash has two texts. */
+/** Returns a finding for each faulty line of a component's configuration. TiFlash has two configurations. */
 export function checkConfig(component: MapNode, path: string): Finding[] {
   const config = find(component, 'config')?.value;
   const findings = faults(config, `${path}.config`);
@@ -22,7 +22,7 @@ export function checkConfig(component: MapNode, path: string): Finding[] {
 function faults(node: YamlNode | undefined, where: string): Finding[] {
   const scalar = resolve(node);
   if (scalar?.kind !== 'scalar' || scalar.text.trim() === '') return [];
-  // With a template inside it is no TOML yet.
+  // A text with a template expression is not TOML until it is rendered.
   if (scalar.template || /\{\{|\{%|\$\{/.test(scalar.text)) return [];
   return tomlOf(scalar).problems.map(({ at, fault }) =>
     problem('operator/config-syntax', at, configSyntax, { detail: message(tomlFaults[fault]), where }, where),

@@ -1,4 +1,4 @@
-/** Objects of TiDB Operator v2 as clusters of the model: those of one file first, then of several. */
+/** Converts objects of TiDB Operator v2 to clusters, and joins the parts of a cluster from several files. */
 
 import { groupBy } from '../../../../base/collections/maps';
 import type { ParsedFile } from '../../../../base/text/tree/node';
@@ -17,7 +17,7 @@ import { readGroupScheduling } from './scheduling';
 
 const kinds = new Map(groupKinds.map((kind) => [kind.kind, kind]));
 
-/** A cluster for each that the objects of a file belong to, complete or not. */
+/** Returns each cluster that the objects of a file belong to, even if it is incomplete. */
 export function readGroups(parsed: ParsedFile, objects: readonly GroupObject[]): Cluster[] {
   const parts = objects.filter(
     ({ cluster, kind }) => cluster !== '' && (kind === 'Cluster' || kinds.has(kind)),
@@ -66,13 +66,13 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
   });
 }
 
-/** TiKV's version is the cluster's, for the rules; else that of the first group that has one. */
+/** Returns the cluster's version for the rules: TiKV's version, or else that of the first group that states one. */
 function statedVersion(podSets: readonly PodSet[]): Sourced<string> | undefined {
   const tikv = podSets.filter(({ role }) => role === 'tikv');
   return versionIn([...tikv, ...podSets].map(({ pods }) => pods));
 }
 
-/** Without a PD or without stores it is a part: which one is missing. */
+/** Marks a cluster as a fragment if it lacks a PD group or a TiKV group, and records which is missing. */
 function completed(cluster: Cluster): Cluster {
   const has = (role: Instance['role']) => cluster.kubernetes?.podSets.some((set) => set.role === role);
   const missing = (['pd', 'tikv'] as const).flatMap((role) =>
@@ -81,7 +81,7 @@ function completed(cluster: Cluster): Cluster {
   return { ...cluster, fragment: missing.length > 0, missing };
 }
 
-/** The parts of one cluster from several files as a whole. The first that says something about all decides it. */
+/** Joins the parts of one cluster from several files. Each cluster-wide value comes from the first part that states it. */
 export function joinGroups(parts: readonly [Cluster, ...Cluster[]]): Cluster {
   const [first] = parts;
   const main = parts.find(({ root }) => root !== undefined) ?? first;

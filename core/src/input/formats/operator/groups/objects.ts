@@ -1,4 +1,4 @@
-/** Which documents of a file are objects of TiDB Operator v2. */
+/** Detects the objects of TiDB Operator v2 in a file. */
 
 import type { MapNode, ParsedFile, Place } from '../../../../base/text/tree/node';
 import { mapAt, textAt } from '../../../../base/text/tree/walk';
@@ -6,21 +6,21 @@ import { groupsApi } from '../../../schemas/operator/groups';
 import { isKindOf } from '../../../schemas/operator/schema';
 import { kindOf, objectsOf } from '../kind';
 
-/** An object as it names itself. */
+/** An object of TiDB Operator v2 with its kind and name. */
 export interface GroupObject {
   readonly kind: string;
   readonly name: string;
-  /** Empty where the manifest leaves it to `kubectl`. */
+  /** Empty if the manifest leaves the namespace to `kubectl`. */
   readonly namespace: string;
-  /** The cluster that it belongs to: its own name for a `Cluster`. */
+  /** The name of the object's cluster. For a `Cluster`, its own name. */
   readonly cluster: string;
 
   readonly root: MapNode;
-  /** Its document's. */
+  /** The place of the object's document. */
   readonly place: Place;
 }
 
-/** The objects of a file in their order, those in a `List` too. */
+/** Returns the objects of a file in order, including the items of a `List`. */
 export function groupObjects(parsed: ParsedFile): GroupObject[] {
   return parsed.documents.flatMap(({ root, place }) =>
     objectsOf(root)
@@ -29,7 +29,10 @@ export function groupObjects(parsed: ParsedFile): GroupObject[] {
   );
 }
 
-/** Any version of the group: that another one is served by nobody is a finding, not another kind. */
+/**
+ * Returns whether an object belongs to TiDB Operator v2's API group. A wrong version is accepted here and reported
+ * later.
+ */
 function isOurs(map: MapNode): boolean {
   const group = groupsApi.slice(0, groupsApi.indexOf('/'));
   if ((textAt(map, 'apiVersion') ?? '').split('/')[0] !== group) return false;

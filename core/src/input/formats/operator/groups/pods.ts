@@ -1,4 +1,4 @@
-/** The Pods of a group as instances of the model. */
+/** Converts the Pods of a group to instances. */
 
 import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
@@ -32,7 +32,7 @@ export function readGroupPods(
   });
 }
 
-/** TiFlash has two texts: its own, and its learner's. */
+/** Returns a group's configuration, and for TiFlash also its learner's configuration. */
 export function groupConfigs(pods: MapNode, role: Instance['role']) {
   return {
     config: configTree(find(pods, 'config')?.value),
@@ -44,7 +44,7 @@ export function sectionOf({ kind, name }: GroupObject): string {
   return `${kind} ${name}`;
 }
 
-/** `server.labels` of the template, and those that the configuration has of itself. */
+/** Returns the labels from the template's `server.labels` and from the configuration. */
 function labelsOf(pods: MapNode, config: MapNode | undefined, role: Instance['role']): Label[] {
   const own = readLabels(mapAt(pods, 'server'), 'labels', 'store-labels');
   if (role === 'tikv') return [...own, ...readLabels(config, 'server.labels', 'config')];

@@ -1,4 +1,4 @@
-/** Where a group of TiDB Operator v2 lets its Pods run: its policies, and what lies over the Pod. */
+/** Reads the scheduling constraints of a TiDB Operator v2 group, from its policies and its Pod overlay. */
 
 import { groupBy } from '../../../../base/collections/maps';
 import { sum } from '../../../../base/collections/sum';
@@ -9,7 +9,7 @@ import { integerAt } from '../decode';
 import { antiAffinityOf, requiredZones, selectedZone, spreadOf, zoneIn } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
-/** `spec` is the group's, `pods` its template's. */
+/** Returns a group's scheduling constraints. `spec` is the group's spec, and `pods` is its template's spec. */
 export function readGroupScheduling(spec: MapNode, pods: MapNode): Scheduling {
   const evenly = itemsOf(spec, 'schedulePolicies').find(({ map }) => textAt(map, 'type') === 'EvenlySpread');
   const topologies = itemsOf(mapAt(evenly?.map, 'evenlySpread'), 'topologies');
@@ -24,13 +24,13 @@ export function readGroupScheduling(spec: MapNode, pods: MapNode): Scheduling {
   return { spread, ...antiAffinityOf(affinity), ...(zones === undefined ? {} : { zones }) };
 }
 
-/** The overlay is the Pod's own, in which a constraint may be a wish. */
+/** Returns whether a spread constraint is strict. In the overlay, a constraint may be `ScheduleAnyway`. */
 function isStrict(pod: MapNode | undefined, index: number): boolean {
   const item = itemsOf(pod, 'topologySpreadConstraints')[index];
   return textAt(item?.map, 'whenUnsatisfiable') !== 'ScheduleAnyway';
 }
 
-/** One constraint a key: each instance is given one of the places when it is made, and stays there. */
+/** Returns one constraint for each topology key. An instance is assigned a topology at creation and keeps it. */
 function topologySpread(topologies: readonly MapNode[]): Spread[] {
   const [first] = topologies;
   if (topologies.length < 2 || first === undefined) return [];

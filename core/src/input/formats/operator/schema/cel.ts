@@ -1,4 +1,4 @@
-/** The CEL rules of the CRDs, each as a predicate over the object and, for rules on a change, the one before. */
+/** Implements the CEL rules of the CRDs as predicates over an object and, for transition rules, its previous state. */
 
 import type { Json } from '../../../../base/text/json/value';
 import { asArray, asObject, fieldOf, sameJson, valueAt } from '../../../../base/text/json/value';
@@ -6,7 +6,7 @@ import type { CelRuleName } from '../../../schemas/operator/cel-rules';
 
 type Predicate = (self: Json, old: Json) => boolean;
 
-/** Rules on the object as it stands: run at creation and at every update. */
+/** The rules on the object's current state. They run at creation and at every update. */
 const standing: Partial<Record<CelRuleName, (self: Json) => boolean>> = {
   'name-37': (self) => nameLength(self) <= 37,
   'name-40': (self) => nameLength(self) <= 40,
@@ -28,7 +28,7 @@ const standing: Partial<Record<CelRuleName, (self: Json) => boolean>> = {
   'keyspace-required': (self) => fieldOf(self, 'keyspace') !== undefined,
 };
 
-/** Rules on a change: run only where the value was there before. */
+/** The transition rules. They run only if the value existed before the update. */
 const transition: Partial<Record<CelRuleName, Predicate>> = {
   immutable: sameJson,
   'topology-at-creation': (self, old) =>
@@ -54,7 +54,7 @@ const transition: Partial<Record<CelRuleName, Predicate>> = {
   'feature-gates-locked': (self, old) => {
     if (namesOf(old).includes('FeatureModification')) return true;
     const others = asArray(self).filter((gate) => fieldOf(gate, 'name') !== 'FeatureModification');
-    // A list that is keyed is equal whatever its order.
+    // Keyed lists are compared regardless of their order.
     const byName = (list: readonly Json[]) =>
       Object.fromEntries(list.map((gate) => [String(fieldOf(gate, 'name')), gate]));
     return sameJson(byName(others), byName(asArray(old)));
@@ -63,7 +63,7 @@ const transition: Partial<Record<CelRuleName, Predicate>> = {
     namesOf(self).includes('FeatureModification') || !namesOf(old).includes('FeatureModification'),
 };
 
-/** Whether the rule holds. `old` is absent at creation, and where the value is new. */
+/** Returns whether a rule holds. `old` is undefined at creation, and if the value is new. */
 export function celHolds(rule: CelRuleName, self: Json, old: Json | undefined): boolean {
   const always = standing[rule];
   if (always !== undefined) return always(self);
@@ -71,7 +71,7 @@ export function celHolds(rule: CelRuleName, self: Json, old: Json | undefined): 
   return change === undefined || old === undefined || change(self, old);
 }
 
-/** The rule compares with what was there before. */
+/** Returns whether a rule compares a value with its previous state. */
 export function isTransition(rule: CelRuleName): boolean {
   return transition[rule] !== undefined;
 }

@@ -1,4 +1,4 @@
-/** A manifest against the schema of its kind, as the API server validates it. */
+/** Validates a manifest against the schema of its kind, as the API server does. */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -24,7 +24,7 @@ import { problem } from '../problem';
 import { celHolds, isTransition } from './cel';
 import { type At, checkValue } from './value';
 
-/** All that the schema refuses at and below a value. A null is no value, as the API server drops it. */
+/** Returns the schema errors in a value and its children. A null is skipped, because the API server drops it. */
 export function checkSchema(at: At): Finding[] {
   const found = resolve(at.node);
   if (found === undefined || jsonType(found) === 'null') return [];
@@ -47,7 +47,7 @@ function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding 
   if (wanted === undefined || type === wanted) return undefined;
   if (wanted === 'int-or-string' && (type === 'integer' || type === 'string')) return undefined;
   if (wanted === 'number' && type === 'integer') return undefined;
-  // 1e3 is a whole number once it is JSON.
+  // 1e3 is an integer after the conversion to JSON.
   if ((wanted === 'integer' || wanted === 'int-or-string') && type === 'number') {
     if (Number.isInteger(effectiveJson(node, undefined))) return undefined;
   }
@@ -61,7 +61,7 @@ function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding 
   return problem('operator/wrong-type', place, messages.wrongType, args, at.path, fixes);
 }
 
-/** Quotes are all that stands between the value and its type. */
+/** Returns a fix that adds or removes quotes, if that gives the value the right type. */
 function requoted(node: ScalarNode, wanted: NonNullable<Schema['type']>): Fix[] {
   if (wanted === 'string')
     return [replacement(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
@@ -77,7 +77,7 @@ function checkFields(at: At, map: MapNode): Finding[] {
   const before = asMap(at.old);
   for (const pair of entries(map)) {
     const name = pair.key.text;
-    // What `kubectl get` adds: the controller's to write, and left out of the schemas.
+    // `kubectl get` adds `status`. The controller writes it, and our schemas omit it.
     if (path === '' && name === 'status') continue;
     const below = fieldSchema(schema, name);
     if (below === undefined) {
@@ -91,7 +91,7 @@ function checkFields(at: At, map: MapNode): Finding[] {
       ...checkSchema({ ...at, path: inner, schema: below, head: pair.key, node: pair.value, old }),
     );
   }
-  // A slip in the name of a required field is one mistake.
+  // A misspelt required field is reported once, as an unknown field.
   const meant = new Set(findings.map(({ message: { args } }) => args.nearest));
   for (const name of schema.required ?? []) {
     if (meant.has(name)) continue;
@@ -111,7 +111,7 @@ function checkCount({ head, path }: At, count: number, min = 0, max = Infinity):
   return [problem('operator/out-of-range', head, template, { key: path, count: limit }, path)];
 }
 
-/** A key that the schema does not have, with the name that was likely meant. */
+/** Returns the finding for a key that the schema lacks, with a suggestion if a known key is similar. */
 function unknownField(
   pair: Pair,
   map: MapNode,
@@ -160,7 +160,7 @@ function checkItems(at: At, list: SequenceNode): Finding[] {
   return findings;
 }
 
-/** What tells an item from the others of its list; nothing where the list allows any. */
+/** Returns the value that must be unique among a list's items, or undefined if the list allows duplicates. */
 function identityOf(item: YamlNode, list: Schema, items: Schema): Json | undefined {
   const value = effectiveJson(item, items);
   if (list.set === true) return value;
@@ -168,7 +168,7 @@ function identityOf(item: YamlNode, list: Schema, items: Schema): Json | undefin
   return list.listMapKeys.map((key) => asObject(value)?.[key] ?? null);
 }
 
-/** The smallest token of an item: the value that names it, else its first key. */
+/** Returns the token to underline for an item: the value that names it, or else its first key. */
 function tokenOf(item: YamlNode, list: Schema): Place {
   const map = asMap(item);
   if (map === undefined) return item;
@@ -176,7 +176,7 @@ function tokenOf(item: YamlNode, list: Schema): Place {
   return named ?? map.pairs[0]?.key ?? item;
 }
 
-/** The CEL rules of a value. */
+/** Returns a finding for each CEL rule that a value breaks. */
 function checkRules(at: At): Finding[] {
   const { rules } = at.schema;
   if (rules === undefined) return [];
@@ -196,7 +196,7 @@ function checkRules(at: At): Finding[] {
     });
 }
 
-/** The field that is at fault. A change is one of the value, and so is an object's name; else the key should not be there. */
+/** Returns the place of a broken rule: the value for a transition rule or an object's name, and otherwise the key. */
 function placeOfRule({ node, head, path }: At, fields: readonly string[], isChange: boolean): Place {
   for (const field of fields) {
     const pair = findPath(asMap(node), field)?.pair;

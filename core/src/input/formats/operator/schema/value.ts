@@ -1,4 +1,4 @@
-/** A scalar against its schema: enum, bounds, length, pattern. */
+/** Validates a scalar against its schema: enum, bounds, length and pattern. */
 
 import { cached } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
@@ -12,12 +12,12 @@ import type { Schema } from '../../../schemas/operator/schema';
 import * as messages from '../messages';
 import { problem } from '../problem';
 
-/** One value on the way down: where it stands and what stood there before the update. */
+/** A value under validation, with its path, its schema and its value before the update. */
 export interface At {
   readonly kind: string;
   readonly path: string;
   readonly schema: Schema;
-  /** What is underlined where the value has no token of its own. */
+  /** The place to underline if the value has no token of its own. */
   readonly head: Place;
   readonly node: YamlNode | undefined;
   readonly old: YamlNode | undefined;
@@ -60,7 +60,7 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
   return [problem('operator/pattern', scalar, patternMessage(pattern), { key, text, pattern }, path, fixes)];
 }
 
-/** What `1000GB` may mean in Kubernetes: `1000Gi` or `1000G`. */
+/** Returns the Kubernetes quantities that a text may mean, such as `1000Gi` and `1000G` for `1000GB`. */
 function quantitySpellings(text: string): string[] {
   const [, number, prefix, binary] = /^(\d+(?:\.\d+)?) *(?!m$)([MGTP])(i?)B?$/i.exec(text) ?? [];
   if (prefix === undefined) return [];
@@ -68,7 +68,7 @@ function quantitySpellings(text: string): string[] {
   return binary === '' ? [`${decimal}i`, decimal] : [`${decimal}i`];
 }
 
-/** A pattern is read by few: what it asks for, where it is one of the three that all kinds share. */
+/** Returns the message for a pattern. The three common patterns get a plain explanation instead of the expression. */
 function patternMessage(pattern: string): Template {
   if (pattern.startsWith(quantity)) return messages.noQuantity;
   if (pattern.startsWith('^(v)?(0|[1-9]')) return messages.noVersion;

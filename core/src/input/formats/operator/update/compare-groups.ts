@@ -1,4 +1,4 @@
-/** What an update of a group of TiDB Operator v2 breaks although the API server accepts it. */
+/** Reports updates of a TiDB Operator v2 group that the API server accepts but that cause harm. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
@@ -47,7 +47,7 @@ function movedData(root: MapNode, now: MapNode, was: MapNode): Finding[] {
     const mount = itemsOf(map, 'mounts').findLast((item) => textOf(item.map, 'type') === 'data')?.map;
     return `${textOf(mount, 'mountPath') ?? ''}:${textOf(mount, 'subPath') ?? ''}`;
   });
-  // A volume under another name is told as one that was removed.
+  // A renamed volume is reported as removed.
   if (!isSame || places[0] === places[1]) return [];
   const at = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';

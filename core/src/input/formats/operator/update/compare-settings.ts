@@ -1,6 +1,6 @@
 /**
- * Settings of a TidbCluster whose change does nothing, or something else than it looks like, once the cluster runs.
- * `compare.ts` has what endangers data.
+ * Reports changes to a running TidbCluster that have no effect or an unexpected effect. `compare.ts` reports the
+ * changes that endanger data.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -63,10 +63,13 @@ function fixedAtStart(spec: MapNode, before: MapNode): Finding[] {
   });
 }
 
-/** PD has these in its own store, whatever its file says: the webhook tells of them. */
+/** Matches the settings that PD stores itself and does not read again from its file. The webhook's check reports them. */
 const inPd = /^(?:schedule|replication)\./;
 
-/** Unset is InPlace (pkg/apis/pingcap/v1alpha1/component_spec.go, ConfigUpdateStrategy). */
+/**
+ * Reports a configuration change that running Pods do not load. The default strategy is InPlace
+ * (pkg/apis/pingcap/v1alpha1/component_spec.go, ConfigUpdateStrategy).
+ */
 function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
   const strategy =
     textOf(now.map, 'configUpdateStrategy') ?? textOf(spec, 'configUpdateStrategy') ?? 'InPlace';

@@ -1,4 +1,4 @@
-/** What the step from one version to another brings with it, or forbids; and what a Pod of a local volume is asked for. */
+/** Reports downgrades, side effects of upgrades, and larger requests of Pods that have local volumes. */
 
 import { atLeast, parseVersion, type Version } from '../../../../base/facts/versions';
 import type { Finding } from '../../../../base/findings/finding';
@@ -30,10 +30,10 @@ const messages = {
   ),
 };
 
-/** A component of a TidbCluster, or a group, as far as this file looks at it. */
+/** The fields of a TidbCluster's component or of a group that this file compares. */
 interface Part {
   readonly name: string;
-  /** As the keys of a TidbCluster name it. */
+  /** The component's key in a TidbCluster, such as `tikv`. */
   readonly component: string;
   readonly version: ScalarNode | undefined;
   readonly pods: MapNode;
@@ -41,7 +41,7 @@ interface Part {
   readonly container: Container;
 }
 
-/** Of two states of one object, whichever its kind. */
+/** Returns the findings for two states of one object, which is a TidbCluster or a group. */
 export function compareVersions(root: MapNode, old: MapNode): Finding[] {
   const before = new Map(partsOf(old).map((part) => [part.name, part]));
   const pairs = partsOf(root).flatMap((now) => {
@@ -90,11 +90,14 @@ function groupPart(root: MapNode, pods: MapNode): Part {
 
 type Step = readonly [now: Part, was: Part];
 
-/** Whose version the cluster cannot go without, by what they hold, the most last; the others go their own ways. */
+/**
+ * The components that are checked for downgrades, with the most critical data last. The others have independent
+ * versions.
+ */
 const holders = ['tidb', 'pd', 'tiflash', 'tikv'];
 const stores = ['tikv', 'tiflash'];
 
-/** One step for each version that is written, since components may share it. */
+/** Returns one step for each version scalar in the file, because components may share one. */
 function stepsOf(pairs: readonly Step[]): Step[] {
   const held = pairs
     .filter(([now]) => holders.includes(now.component))
@@ -112,7 +115,7 @@ function downgrade({ component, version: now }: Part, { version: was }: Part): F
   return [risk('k8s/downgrade', now, messages.downgrade, args, 'error')];
 }
 
-/** A template or a name like `latest` is no version to compare. */
+/** Parses a version. Returns undefined for a template or a tag such as `latest`. */
 function numbersOf(version: ScalarNode | undefined): Version | undefined {
   return version === undefined || version.template ? undefined : parseVersion(version.text);
 }
@@ -131,7 +134,7 @@ function moreOnLocal(now: Part, was: Part): Finding[] {
   const { storageClass, name } = now;
   if (storageClass === undefined || !isLocalClass(storageClass)) return [];
   for (const what of ['cpu', 'memory'] as const) {
-    // Kubernetes takes the limit as the request where there is none.
+    // Kubernetes uses the limit as the request if there is no request.
     const [wanted, before] = [now, was].map(({ container: { requests, limits } }) =>
       quantityOf(requests[what] ?? limits[what]),
     );

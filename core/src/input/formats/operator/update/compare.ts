@@ -1,6 +1,6 @@
 /**
- * What an update of a TidbCluster breaks although every layer accepts it: the old manifest against the new one. Findings
- * stand in the new one, or in the old one where the new has nothing to point at.
+ * Reports updates of a TidbCluster that pass all validation but cause harm. Findings are placed in the new manifest,
+ * or in the old manifest if the field was removed.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -24,7 +24,6 @@ import { risk } from '../problem';
 import { claimsRequestedStorage } from '../resources';
 import { componentOf, itemsOf, textOf } from '../validate/component';
 
-/** What is said of an update of a TidbCluster that breaks something. */
 const messages = {
   appended: tr(
     '{where} has {count} more volumes than before. The StatefulSet cannot get them while it exists: TiDB Operator refuses every update of the component, and all that comes after it waits. Delete the StatefulSet with --cascade=orphan first.',
@@ -49,7 +48,7 @@ const messages = {
   ),
 };
 
-/** The mistakes in the step from `old` to `root`, both TidbClusters. */
+/** Returns the findings for the update from `old` to `root`. Both must be TidbClusters. */
 export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
   const spec = mapAt(root, 'spec');
   const before = mapAt(old, 'spec');
@@ -62,7 +61,7 @@ export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
       return [
         ...subDirectory(key, now.map, was.map, now.head),
         ...(claimsRequestedStorage(key) ? shrunkRequest(now.map, was.map) : []),
-        // A TiFlash without Pods is made anew with whatever volumes it has then.
+        // A component without Pods is recreated with the new volumes, so their list may change.
         ...(replicasOf(was.map) === 0 ? [] : volumeLists(key, now.map, was.map)),
       ];
     }),
@@ -148,7 +147,7 @@ function canonical(value: unknown): string {
   return `{${pairs.map(([key, inner]) => `${JSON.stringify(key)}:${canonical(inner)}`).join()}}`;
 }
 
-/** How many Pods a component asks for, where that can be read. */
+/** Returns how many Pods a component asks for, or undefined if the number is unreadable. */
 export function replicasOf(map: MapNode): number | undefined {
   return decodeReplicas(find(map, 'replicas')?.value);
 }

@@ -1,4 +1,7 @@
-/** What a manifest asks for, apart from what the API server and TiDB Operator add. A live object equals the file that made it. */
+/**
+ * Normalizes manifests by removing what the API server and TiDB Operator add, so that a live object equals its source
+ * file.
+ */
 
 import { asObject, type Json, type JsonObject, sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
@@ -6,7 +9,7 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { type Schema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
 import { effectiveJson, fieldSchema } from '../json';
 
-/** Labels and annotations that tools set. */
+/** Matches the labels and annotations that tools set. */
 const ofTools =
   /^(?:kubectl\.kubernetes\.io|meta\.helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|pingcap\.com\/restartedAt$/;
 
@@ -18,7 +21,10 @@ const operatorDefaults: readonly (readonly [RegExp, Json])[] = [
   [/^spec\.\w+\.spareVolReplaceReplicas$/, 1],
 ];
 
-/** Without status and the server's metadata. TiDB Operator v2 sets `bootstrapped` and `features` of a group itself. */
+/**
+ * Returns an object without its status and server-set metadata. Also drops `bootstrapped` and `features`, which TiDB
+ * Operator v2 sets itself.
+ */
 export function storedObject(root: MapNode): JsonObject {
   const { apiVersion = '', kind = '', metadata, spec } = asObject(effectiveJson(root, undefined)) ?? {};
   const own = (value: Json | undefined, keys: RegExp, keep: boolean) =>
@@ -38,13 +44,16 @@ export function storedObject(root: MapNode): JsonObject {
   };
 }
 
-/** A path in an object with its new value. Null takes it out, as in a merge patch. */
+/** A path in an object with its new value. Null removes the field, as in a merge patch. */
 export type Leaf = readonly [path: readonly string[], value: Json];
 
-/** Where two states of one object differ in meaning. Lists count as one value, as in a merge patch. */
+/**
+ * Returns the paths at which two states of one object differ in meaning. A list counts as one value, as in a merge
+ * patch.
+ */
 export function objectChanges(before: JsonObject, after: JsonObject): Leaf[] {
   const schema = schemaOf(`${after.apiVersion}`, `${after.kind}`);
-  // Key by key: other tools have their own there.
+  // Compare labels and annotations key by key, because other tools add their own.
   const metadata = ['labels', 'annotations'].flatMap((key) => {
     const [old = {}, wanted = {}] = [before, after].map((one) => asObject(one.metadata)?.[key]);
     return leaves(old, wanted, ['metadata', key], undefined);
@@ -52,7 +61,7 @@ export function objectChanges(before: JsonObject, after: JsonObject): Leaf[] {
   return [...metadata, ...leaves(before.spec, after.spec, ['spec'], fieldSchema(schema, 'spec'))];
 }
 
-/** The same below any path. */
+/** Returns the differences between two values below a path, like `objectChanges`. */
 export function leaves(
   before: Json | undefined,
   after: Json | undefined,
@@ -67,7 +76,7 @@ export function leaves(
   return sameJson(meaning(before, path, schema), meaning(after, path, schema)) ? [] : [[path, after ?? null]];
 }
 
-/** Without defaults and empty values, and with quantities as numbers: `1024Gi` is `1Ti`. */
+/** Returns a value without defaults and empty fields, and with quantities as numbers, so that `1024Gi` equals `1Ti`. */
 function meaning(
   value: Json | undefined,
   path: readonly string[],

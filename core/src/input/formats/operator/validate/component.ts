@@ -1,19 +1,19 @@
-/** The parts of a TidbCluster as TiDB Operator's validation walks them. */
+/** Lists the components of a TidbCluster that TiDB Operator validates, and reads their fields. */
 
 import type { MapNode, Pair, Place } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 
 export interface Component {
-  /** `tikv`; a PD service goes by its own name, as in TiDB Operator's paths. */
+  /** The component's key, such as `tikv`. A PD microservice has its own name here, as in TiDB Operator's paths. */
   readonly name: string;
-  /** As TiDB Operator spells it: `spec.tikv`, `spec.tso`. */
+  /** The path as TiDB Operator spells it, such as `spec.tikv` or `spec.tso`. */
   readonly path: string;
   readonly map: MapNode;
-  /** Underlined where something is missing. */
+  /** The place to underline if a field is missing. */
   readonly head: Place;
 }
 
-/** The components that TiDB Operator validates; TiProxy it leaves alone. */
+/** The components that TiDB Operator validates. It does not validate TiProxy. */
 const validated = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'pump'] as const;
 
 export function componentsOf(spec: MapNode): Component[] {
@@ -32,7 +32,7 @@ export function componentOf(spec: MapNode | undefined, name: string): Component 
     : { name, path: `spec.${name}`, map, head: pair.key };
 }
 
-/** The text of a field; nothing where nothing, or a template, stands. */
+/** Returns the text of a field, or undefined if the field is missing or is a template. */
 export function textOf(map: MapNode | undefined, name: string): string | undefined {
   const scalar = scalarAt(map, name);
   return scalar?.template ? undefined : scalar?.text;
@@ -44,7 +44,7 @@ export interface Item {
   readonly head: Place;
 }
 
-/** The maps of a list. */
+/** Returns the items of a list that are maps. */
 export function itemsOf(map: MapNode | undefined, name: string): Item[] {
   return itemsAt(map, name).flatMap((item, index) => {
     const found = asMap(item);
@@ -52,7 +52,7 @@ export function itemsOf(map: MapNode | undefined, name: string): Item[] {
   });
 }
 
-/** The value of a field where there is one, else its key. */
+/** Returns the place of a pair's scalar value, or else of its key. */
 export function valuePlace(pair: Pair): Place {
   return asScalar(pair.value) ?? pair.key;
 }

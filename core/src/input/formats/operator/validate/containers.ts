@@ -1,4 +1,4 @@
-/** Environment variables and containers of the Pods of every component. */
+/** Validates the environment variables and the additional containers of a component. */
 import type { Finding } from '../../../../base/findings/finding';
 import { type Template, tr } from '../../../../base/messages/message';
 import type { Pair } from '../../../../base/text/tree/node';
@@ -50,7 +50,7 @@ function checkVariable(item: Item, path: string): Finding[] {
   return [...findings, ...checkSource(item, `${path}.valueFrom`)];
 }
 
-/** Kubernetes' rule: no `.`, no `..`, nothing that starts with `..`. */
+/** Returns whether Kubernetes accepts a variable's name. It must not be `.` or start with `..`. */
 function isVariableName(name: string): boolean {
   return /^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name) && name !== '.' && !name.startsWith('..');
 }
@@ -73,7 +73,7 @@ function checkSource(item: Item, path: string): Finding[] {
   return findings;
 }
 
-/** All that Kubernetes has, and what TiDB Operator takes of it. */
+/** The sources of a variable that Kubernetes has, each marked by whether TiDB Operator accepts it. */
 const sources: ReadonlyMap<string, 'taken' | 'unsupported'> = new Map([
   ['configMapKeyRef', 'taken'],
   ['secretKeyRef', 'taken'],
@@ -83,7 +83,7 @@ const sources: ReadonlyMap<string, 'taken' | 'unsupported'> = new Map([
 
 const subdomain = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 
-/** The object that a reference names, and the key in it. */
+/** Checks the object's name and the key in a reference to a ConfigMap or a Secret. */
 function checkReference(reference: Pair, path: string): Finding[] {
   const map = asMap(reference.value);
   if (map === undefined) return [];
@@ -101,7 +101,7 @@ function checkReference(reference: Pair, path: string): Finding[] {
   return findings;
 }
 
-/** A key of a ConfigMap or a Secret. */
+/** Returns whether a text is a valid key of a ConfigMap or a Secret. */
 function isDataKey(text: string): boolean {
   return /^[-._a-zA-Z0-9]{1,253}$/.test(text) && text !== '.' && !text.startsWith('..');
 }
