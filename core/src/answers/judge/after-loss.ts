@@ -1,4 +1,4 @@
-/** Works out the state of a cluster after one loss. `breachesOf` gives it its marks. */
+/** Computes the state of a cluster after one loss. `breachesOf` then assigns the marks. */
 
 import { sum } from '../../base/collections/sum';
 import { roomAfter } from '../../model/capacity/room-after';
@@ -25,12 +25,12 @@ import type { SurvivalModel } from './model';
 
 type Failed = readonly FailureDomain[];
 
-/** The models of all classes of data, the main one first. */
+/** The models of all classes of data, the main class first. */
 export type Models = readonly [SurvivalModel, ...SurvivalModel[]];
 
 /**
- * Returns the state after the `failed` domains are lost, together with all that is down already. `alike` are equivalent
- * losses: a sample of Regions counts them together.
+ * Returns the state after the `failed` domains are lost, together with everything that is already down. `alike` are
+ * equivalent losses, over which a sample of Regions is averaged.
  */
 export function afterLoss(models: Models, failed: Failed, alike: readonly Failed[] = [failed]): AfterLoss {
   const [main] = models;
@@ -49,7 +49,7 @@ export function afterLoss(models: Models, failed: Failed, alike: readonly Failed
     ...servingAfter(main, failed),
   };
   if (!failed.some(({ likely }) => likely)) return after;
-  // No TiKV is ever guessed, so the quorums stay the same.
+  // The zone of a TiKV is never guessed, so the quorums stay the same.
   const likely = () =>
     alike.map((one) => ({
       after: { ...after, ...servingAfter(main, one.map(asLikely)) },
@@ -71,7 +71,7 @@ function servingAfter(main: SurvivalModel, failed: Failed): Pick<AfterLoss, 'ser
 
 const allServed: Quorums = { offline: 0, lost: 0, unwritable: 0, mostOffline: 0 };
 
-/** Returns whether the formulas cannot rule out that a Region loses its quorum. Only then is a sample of Regions needed. */
+/** Returns true if the formulas cannot rule out a lost quorum. Only then is a sample of Regions needed. */
 export function mayLoseQuorum(model: SurvivalModel, failed: Failed): boolean {
   const { cluster, where, gone, down, placed, copysets, hasCounts, labelsUnknown } = model;
   const { stores: full } = membersAmong(where, fullStores(cluster));
@@ -80,7 +80,7 @@ export function mayLoseQuorum(model: SurvivalModel, failed: Failed): boolean {
     ...full,
     ...[...failed, gone].flatMap((one) => [...one.stores, ...one.perhaps.stores]),
   ]);
-  // PD leaves Regions where they are once disks are full, and a dump can show stores that it has not balanced yet.
+  // Copies may be anywhere: PD stops moving Regions once disks are full, and a dump can show unbalanced stores.
   const mayBeAnywhere =
     labelsUnknown ||
     copysets !== undefined ||
@@ -115,7 +115,7 @@ function quorumsAfter(model: SurvivalModel, failed: Failed, alike: readonly Fail
   };
 }
 
-/** Returns the disks that are beyond `low-space-ratio` before any repair. */
+/** Returns the disks that exceed `low-space-ratio` before any repair. */
 function disksBeyondLine(cluster: Description, lost: ReadonlySet<Node>): Overload[] {
   const fills = cluster.dumps.includes('store')
     ? (['tikv', 'tiflash'] as const).flatMap(
@@ -144,7 +144,7 @@ export function repairAfter(
     return { cause: 'repair-off', component: 'tikv', setting };
   const obstacles = hit.flatMap((component): RepairObstacle[] => {
     const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};
-    // Where the formulas are too close to call, PD's checkers decide.
+    // If the formulas are too close to the limit to decide, a simulation of PD's checkers decides.
     const isClose = state === 'tight' && component === 'tikv' && hasDataOfToday;
     if (state === 'short' || (isClose && lacksRoom(model, lost))) return [{ cause: 'no-room', component }];
     return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
@@ -152,7 +152,7 @@ export function repairAfter(
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
 }
 
-/** Returns the resource that is overloaded even if nothing more fails. */
+/** Returns a resource that is overloaded even without a further failure, or undefined if there is none. */
 export function overloadToday(cluster: Description): Overload | undefined {
   return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at }) => at > 1);
 }

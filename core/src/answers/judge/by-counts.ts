@@ -1,6 +1,6 @@
 /**
- * Decides from counts alone whether one failure domain takes a quorum. This is the fastest depth of the judge: rules ask
- * it on every keystroke, before a cluster is complete enough to be described.
+ * Decides from counts alone whether the loss of one failure domain breaks a quorum. This is the judge's fastest
+ * method: rules call it on every keystroke, before a cluster is complete enough to be described.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -13,12 +13,12 @@ interface Domain {
   readonly stores: readonly unknown[];
 }
 
-/** Returns whether a Raft group of `members` loses its quorum with `lost` of them. */
+/** Returns true if a Raft group of `members` loses its quorum when `lost` of its members fail. */
 export function losesQuorum(lost: number, members: number): boolean {
   return lost > spareMembers(members);
 }
 
-/** Returns the most copies of a Region that PD puts into one domain. A store holds only one, so large domains get more. */
+/** Returns the maximum number of a Region's copies that PD puts in one domain. A store holds at most one copy. */
 export function copiesInOne(domains: readonly Domain[], replicas: number): number {
   return deepest(
     domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
@@ -32,13 +32,13 @@ export function survivesOne(domains: readonly Domain[], replicas: number): boole
   return domains.length > 0 && !losesQuorum(copiesInOne(domains, replicas), copies);
 }
 
-/** Returns whether no Region can have a quorum without `lost` of all `stores`, wherever PD has put the copies. */
+/** Returns true if no Region can have a quorum after `lost` of all `stores` fail, wherever PD has put the copies. */
 export function leavesNoQuorum(lost: number, stores: number, replicas: number): boolean {
   const copies = Math.min(replicas, stores);
   return losesQuorum(copies - (stores - lost), copies);
 }
 
-/** Returns the first group of two or more members whose loss takes the quorum. Members without a group survive. */
+/** Returns the first group of two or more members whose loss breaks the quorum. Members without a group survive. */
 export function majorityGroup<Member>(
   members: readonly Member[],
   groupOf: (member: Member) => string | undefined,

@@ -1,4 +1,4 @@
-/** What a loss does to TiCDC and to monitoring. They hold no Regions, so they change no mark of a verdict. */
+/** Describes the effect of a loss on TiCDC and monitoring. They hold no Regions, so they never change a verdict's mark. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -18,7 +18,7 @@ const messages = {
   mayMove: tr('The changefeeds move to {names}, unless the failure hits there too.'),
 };
 
-/** Returns what to say about the companions in the failed `domains`. Changefeeds move only while the cluster `serves`. */
+/** Returns the effects on the companions in the failed `domains`. Changefeeds move only if `serves` is true. */
 export function companionLosses(
   nodes: readonly Node[],
   domains: readonly FailedDomain[],
@@ -41,7 +41,7 @@ export function companionLosses(
       return [{ role, takeOver: certain.map(({ id }) => id), sentence }];
     },
   );
-  // Without Prometheus no alert reaches Alertmanager anyway.
+  // Without Prometheus no alert reaches Alertmanager anyway, so its loss is not reported.
   const hasMetrics = losses.every(({ role }) => role !== 'monitoring');
   return losses.filter(({ role }) => hasMetrics || role !== 'alertmanager');
 }

@@ -1,4 +1,4 @@
-/** What one failure does to the Regions, the service and the load: the figures of the table of `survive`. */
+/** Computes the effect of one failure on the Regions, the service and the load: the figures in the table of `survive`. */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
@@ -34,19 +34,19 @@ import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
 import { tiflashHealingOf } from './tiflash-healing';
 
-/** What a failure does to the Regions and to the service, healing left aside. */
+/** The effect of a failure on the Regions, the service and the load, before any repair. */
 export interface Damage extends RegionDamage, Pick<FailureResult, 'overloaded'> {}
 
-/** The same without the load. */
+/** The effect of a failure on the Regions and the service, without the load. */
 export interface RegionDamage {
   readonly hit: Hit;
-  /** Chance of 0, 1, 2… failed voters of a Region; empty where Regions were counted. */
+  /** The probabilities of 0, 1, 2… failed voters of a Region. Empty if the Regions were counted. */
   readonly chances: readonly number[];
-  /** The most voters of one Region on failed stores. */
+  /** The largest number of voters that one Region has on failed stores. */
   readonly most: number;
   readonly shares: Shares;
   readonly range: ShareRange;
-  /** Of a share that comes of a sample: give or take. */
+  /** The margin of error, if the fractions come from a sample. */
   readonly spread?: number;
   readonly service: Service;
 }
@@ -54,8 +54,8 @@ export interface RegionDamage {
 type Failed = readonly FailureDomain[];
 
 /**
- * Stores that may stand in a failed domain count as failed; the range says what it is worth if they do not. `alike` are
- * failures that a symmetry takes into this one: of a sample all of them are counted.
+ * Returns the effect of a failure. Stores that may be in a failed domain count as failed, and the range covers the
+ * case that they are not. `alike` are equivalent failures, over which a sample is averaged.
  */
 export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
   const loss = lossOf(model, [...failed, model.gone], alike);
@@ -64,13 +64,13 @@ export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly F
   return { ...loss, service: { ...loss.service, ok }, overloaded: busy };
 }
 
-/** Returns the load after the failure. Its figures and its marks both ask for it. */
+/** Returns the load after the failure. The result is cached, because both the figures and the marks need it. */
 export const loadWithout = rememberedPair((model: SurvivalModel, failed: Failed) => {
   const { lost, perhaps } = nodesLost(model, failed);
   return loadAfter(model.cluster, lost, perhaps);
 });
 
-/** Returns the nodes that are gone after the failure, with those that are down already, and the nodes that may be gone too. */
+/** Returns the nodes that are lost after the failure, including those already down, and the nodes that may be lost too. */
 export function nodesLost({ where, gone, down }: SurvivalModel, failed: Failed) {
   const nodesOf = (all: readonly Members[]) =>
     kinds.flatMap((kind) => all.flatMap((members) => members[kind].flatMap((at) => where[kind][at] ?? [])));
@@ -79,14 +79,14 @@ export function nodesLost({ where, gone, down }: SurvivalModel, failed: Failed) 
   return { lost, perhaps };
 }
 
-/** Returns what the failure does to the Regions and to the service. `failed` must include what is gone already. */
+/** Returns the effect of the failure on the Regions and the service. `failed` must include what is already down. */
 export function lossOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): RegionDamage {
   if (model.copysets !== undefined) return countedDamage(model, model.copysets, failed);
   const steady = model.steady();
   return steady === undefined ? expectedDamage(model, failed) : sampledDamage(model, steady, failed, alike);
 }
 
-/** Stores that fail for certain, and with those that may stand in a failed domain. */
+/** Returns the stores that certainly fail, and the worst case, which adds the stores that may be in a failed domain. */
 function fallenOf({ down }: SurvivalModel, failed: Failed) {
   const certain: ReadonlySet<number> = new Set([...down, ...failed.flatMap(({ stores }) => stores)]);
   const worst: ReadonlySet<number> = new Set([
@@ -104,7 +104,7 @@ function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): re
   return parts.reduce<readonly number[]>((sum, part) => product(sum, chancesOf(part, failed)), [1]);
 }
 
-/** Where a formula tells the chances: rules that share no store are independent of one another. */
+/** Computes the damage by formula. Rules that share no store are independent of one another. */
 function expectedDamage(model: SurvivalModel, failed: Failed): RegionDamage {
   const { placed, where, tree, cluster } = model;
   const { certain, worst } = fallenOf(model, failed);
@@ -137,24 +137,24 @@ function byFormula(
   };
 }
 
-/** No copy with data is left of a rule: of one without a copy that is true at once. */
+/** Returns the probability that a rule has no copy with data left. It is 1 for a rule that never had such a copy. */
 function goneChance(part: RulePart, failed: ReadonlySet<number>): number {
   return part.hasData && part.placed > 0 ? (chancesOf(part, failed)[part.placed] ?? 0) : 1;
 }
 
-/** Small failures touch few Regions of a sample: of those that are alike so many are counted that they touch enough. */
+/** The number of sampled Regions to cover. A small failure touches few, so equivalent failures are added up to this. */
 const regionsToCount = 16_000;
 const alikeMin = 3;
 
-/** A share of fewer Regions of the sample may be missed by chance. */
+/** The number of sampled Regions below which a fraction may be missed by chance. */
 const regionsToSee = 10;
 
-/** Voters of a Region on these stores, in the mean. */
+/** Returns the mean number of voters that a Region has on these stores. */
 function gone({ voterShares }: Steady, stores: readonly number[]): number {
   return stores.reduce((sum, store) => sum + (voterShares[store] ?? 0), 0);
 }
 
-/** Of a sample: the failures that are alike are counted together. What is attainable follows from each rule by itself. */
+/** Computes the damage from a sample, averaged over equivalent failures. The range comes from each rule's own bounds. */
 function sampledDamage(
   model: SurvivalModel,
   steady: Steady,
@@ -171,14 +171,14 @@ function sampledDamage(
   const { certain, worst } = fallenOf(model, failed);
   const visible = regionsToSee / (steady.count * counts.length);
   const formula = share('lost') < visible && worst.size > 1 ? byFormula(model, worst).shares : undefined;
-  // The formula takes the stores for equal, which is nearer to the truth than a count of none.
+  // For rare events use the formula. It treats the stores as equal, but is closer to the truth than a count of zero.
   const rare = (what: keyof Shares) => {
     const expected = formula?.[what] ?? 0;
     return share(what) < visible && expected > 0 && expected < visible ? expected : share(what);
   };
   const unavailable = rare('unavailable');
   const shares = { unavailable, lost: Math.min(unavailable, rare('lost')), degraded: share('degraded') };
-  // Regions that PD leaves where they are can stand anywhere.
+  // Regions that PD cannot move to a better location may be anywhere.
   const freely = steady.stuckShare > 0;
   const seen = Math.max(0, ...counts.map(({ most }) => most));
   const within = (stores: ReadonlySet<number>) => {
@@ -186,7 +186,7 @@ function sampledDamage(
     const least = sum(bounds.map((bound) => bound.least));
     const most = Math.max(
       stores.size === worst.size ? seen : 0,
-      // Rules may share stores, and a store has one copy of a Region at most.
+      // Rules may share stores, and a store holds at most one copy of a Region.
       Math.min(stores.size, sum(bounds.map((bound) => bound.most))),
     );
     const mean = gone(steady, [...stores]);
@@ -205,7 +205,7 @@ function sampledDamage(
   };
 }
 
-/** Of the Regions of a dump: what is counted needs no range, but for stores of unknown place. */
+/** Computes the damage by counting the Regions of a dump. Only stores of unknown location widen the range. */
 function countedDamage(
   { tree, cluster, down }: SurvivalModel,
   copysets: Copysets,
@@ -224,7 +224,7 @@ function worstOf(failed: readonly FailureDomain[]): (readonly number[])[] {
   return failed.flatMap(({ stores, perhaps }) => [stores, perhaps.stores]);
 }
 
-/** Tells failures apart by their counted shares, where their places do not say which are alike. */
+/** Returns a function that keys failures by their counted fractions. Undefined if locations alone show which are alike. */
 export function failureKeyOf(model: SurvivalModel): ((failed: Failed) => string) | undefined {
   const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.steady()?.copysets);
   if (copysets === undefined) return undefined;

@@ -2,13 +2,13 @@ import type { Rule } from '../../engines/placement/model/rule';
 import { type DataClass, isForTiflash, tikvRulesKey } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 
-/** Data under equal rules for TiKV. */
+/** The data that has the same placement rules for TiKV. */
 export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules'> {
-  /** Its classes in the description, as indexes: they differ in TiFlash's replicas alone. */
+  /** The indexes of the description's classes that make up this class. They differ only in their TiFlash replicas. */
   readonly parts: ReadonlySet<number>;
 }
 
-/** TiFlash's replicas neither vote nor bring anything back. The main class comes first. */
+/** Groups the data by TiKV rules, the main class first. TiFlash replicas are ignored: they neither vote nor restore data. */
 export function survivalClasses({ classes }: Description): readonly SurvivalClass[] {
   const found = new Map<
     string,

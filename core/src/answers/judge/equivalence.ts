@@ -4,17 +4,16 @@ import { type Hit, hitOf, markOf } from './copies/hit';
 import type { PlacementNode, PlacementTree } from './copies/placement-tree';
 import type { MemberSigns } from './store-signs';
 
-/** Bounds of what a pair's key packs into 53 bits; what lies beyond is described in full. */
+/** The limits of the fields that a pair's key packs into 53 bits. A pair beyond them is keyed by its full description. */
 const keysMax = 2 ** 16;
 const depthsMax = 2 ** 5;
 const unionsMax = 2 ** 10;
 
 /**
- * Which failures a symmetry of the cluster takes into one another, so that one answer stands for all:
- * exchanging equal domains changes nothing. The key of a domain describes its stores by the shapes of the
- * places that hold them, and how many PD members and TiDB servers fall with it. The key of a pair is those of
- * its members and how they stand to one another, which a few comparisons find: a thousand machines have half
- * a million pairs.
+ * Finds failures that are equivalent by a symmetry of the cluster, so that one answer serves for all of them. A
+ * domain's key describes its stores by the shapes of the locations that hold them, and counts the PD members and TiDB
+ * servers that fail with it. A pair's key combines the keys of both domains with their relative position. That takes
+ * only a few comparisons, which matters because a thousand machines have half a million pairs.
  */
 export class Equivalence {
   private readonly singles = new Numbers();
@@ -28,7 +27,7 @@ export class Equivalence {
     private readonly signs: MemberSigns,
   ) {}
 
-  /** Made once for a domain; its `key` is equal for equivalent domains. */
+  /** Returns the cached position of a domain. Equivalent domains have the same `key`. */
   footing(domain: FailureDomain): Footing {
     return cached(this.footings, domain, () => ({
       domain,
@@ -38,7 +37,7 @@ export class Equivalence {
     }));
   }
 
-  /** Equal for equivalent pairs of domains that have no member in common. */
+  /** Returns a key that is equal for equivalent pairs. The two domains must have no member in common. */
   pair(a: Footing, b: Footing): number {
     const depth = meetingDepth(a, b);
     const union = a.perhaps === b.perhaps ? 0 : 1 + this.unionOf(a, b);
@@ -54,14 +53,14 @@ export class Equivalence {
     return ((low * keysMax + high) * depthsMax + depth) * unionsMax + union;
   }
 
-  /** Two lists of members of unknown place are put together once, however many pairs have them. */
+  /** Returns a number for the union of two domains' members of unknown location. It is cached, since many pairs share it. */
   private unionOf(a: Footing, b: Footing): number {
     const key = Math.min(a.perhaps, b.perhaps) * 2 ** 26 + Math.max(a.perhaps, b.perhaps);
     return cached(this.unionsOfTwo, key, () => this.unions.of(perhapsOf(this.signs, [a.domain, b.domain])));
   }
 }
 
-/** Counts what it is given: equal texts get equal numbers. */
+/** Assigns consecutive numbers to texts, so that equal texts have equal numbers. */
 class Numbers {
   private readonly known = new Map<string, number>();
 
@@ -70,17 +69,17 @@ class Numbers {
   }
 }
 
-/** Where a failure domain stands in the placement tree. */
+/** The position of a failure domain in the placement tree. */
 export interface Footing {
   readonly domain: FailureDomain;
   readonly key: number;
-  /** Equal for the same members of unknown place. */
+  /** A number that is equal for domains with the same members of unknown location. */
   readonly perhaps: number;
-  /** The nodes that hold all of its stores, from the root down. */
+  /** The ids of the tree nodes that contain all of the domain's stores, from the root down. */
   readonly chain: readonly number[];
-  /** What it has stores of in the last of them: children of a split, machines of a pool. */
+  /** The parts of the last node in `chain` in which the domain has stores: children of a split, or machines of a pool. */
   readonly parts: readonly number[];
-  /** How many parts that one has in all. */
+  /** The total number of parts of the last node in `chain`. */
   readonly partsThere: number;
 }
 
@@ -99,10 +98,7 @@ function standingOf(
   return { chain: chain.map(({ id }) => id), parts: [...(machinesInside ?? inside)], partsThere };
 }
 
-/**
- * How deep in the tree two domains part; undefined where they have parts in common below that, or stores of
- * unknown place.
- */
+/** Returns the depth at which two domains diverge. Undefined if they overlap below it or have stores of unknown location. */
 function meetingDepth(a: Footing, b: Footing): number | undefined {
   if (a.domain.perhaps.stores.length > 0 || b.domain.perhaps.stores.length > 0) return undefined;
   const shorter = Math.min(a.chain.length, b.chain.length);
@@ -112,7 +108,7 @@ function meetingDepth(a: Footing, b: Footing): number | undefined {
   return overlap(partsAt(a, depth), partsAt(b, depth)) ? undefined : depth;
 }
 
-/** What a domain has stores of in the node at the end of the first `depth` of its chain. */
+/** Returns the parts in which a domain has stores, within the node at index `depth - 1` of its chain. */
 function partsAt({ chain, parts }: Footing, depth: number): readonly number[] {
   const next = chain[depth];
   return next === undefined ? parts : [next];
@@ -131,13 +127,13 @@ function signsIn(signs: MemberSigns, members: readonly Members[]): string {
 const servers = kinds.filter((kind) => kind !== 'stores');
 
 function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
-  // Who may stand in either falls once.
+  // A member that may be in either domain counts once.
   const all = (kind: keyof Members) => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
   const unplaced = domains.map(({ perhaps }) => perhaps);
   return `${servers.map(all)} ${signsIn(signs, unplaced)}`;
 }
 
-/** A failure up to exchanging equals. */
+/** Returns a text that is equal for failures that differ only by interchangeable domains. */
 function describe(tree: PlacementTree, signs: MemberSigns, domains: readonly FailureDomain[]): string {
   const stores = new Set(domains.flatMap((domain) => [...domain.stores, ...domain.perhaps.stores]));
   const all = (kind: keyof Members) => domains.reduce((sum, domain) => sum + domain[kind].length, 0);

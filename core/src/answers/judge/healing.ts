@@ -21,11 +21,11 @@ import type { SurvivalModel } from './model';
 import { ruleWords } from './rule-text';
 import { isTorn } from './store-signs';
 
-/** A failure as far as it is judged. */
+/** The results for a failure that the repair depends on. */
 export interface JudgedFailure {
   readonly hit: Hit;
   readonly shares: Shares;
-  /** The most copies of a Region that are on failed stores. */
+  /** The largest number of copies that one Region has on failed stores. */
   readonly most: number;
   readonly pd: Service['pd'];
 }
@@ -66,9 +66,9 @@ const messages = {
 type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<HeldUp, 'outcome'>;
 
 /**
- * What PD does with the missing copies once their stores are Down. It places each as far from the others as
- * it still can; only an isolation level, or no store left, keeps it from doing so.
- * Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
+ * Returns what PD does about the missing copies once their stores are Down. PD places each copy as far from the
+ * others as it still can. Only an isolation level or a lack of stores prevents a placement. Source: tikv/pd
+ * pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
  */
 export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrendered<Healing> {
   const { placed } = model;
@@ -94,7 +94,7 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrende
   return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason };
 }
 
-/** Worst first. */
+/** The outcomes of a repair, worst first. */
 const outcomes: readonly Healing['outcome'][] = [
   'blocked',
   'unknown',
@@ -103,7 +103,7 @@ const outcomes: readonly Healing['outcome'][] = [
   'full',
 ];
 
-/** Places alone do not do it: PD has to be let, and disks have to have room. */
+/** Judges a repair by the locations, and then checks that PD's settings allow it and that the disks have room. */
 function repairByDomains(model: SurvivalModel, hit: Hit): Repair {
   const repair = repairOf(model, hit);
   if (repair.outcome !== 'blocked') {
@@ -116,7 +116,7 @@ function repairByDomains(model: SurvivalModel, hit: Hit): Repair {
   return { ...repair, outcome: 'unknown', why: message(messages.failover, { why: repair.why }) };
 }
 
-/** The worst of what becomes of each rule's copies. */
+/** Returns the worst repair outcome among the rules. */
 function repairOf(model: SurvivalModel, hit: Hit): Repair {
   const parts = model.parts.filter(({ votes }) => votes);
   const gone = noTargets(model, parts, hit);
@@ -144,9 +144,9 @@ function repairOf(model: SurvivalModel, hit: Hit): Repair {
 }
 
 /**
- * The failed stores, and the Offline stores of the rules that lose copies. PD replaces a rule's Offline peer before its Down
- * peer, and stops if it finds no store. In other rules an Offline store that cannot leave keeps its copies.
- * Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
+ * Returns the stores that take no copy: the failed stores, and the Offline stores of the rules that lose copies. PD
+ * replaces a rule's Offline peer before its Down peer, and stops if it finds no store. In other rules an Offline
+ * store that cannot leave keeps its copies. Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
  */
 function noTargets({ leaving }: SurvivalModel, parts: readonly RulePart[], { stores }: Hit): Set<number> {
   const losing = parts.filter(({ members }) => [...stores].some((store) => members.has(store)));
@@ -154,7 +154,7 @@ function noTargets({ leaving }: SurvivalModel, parts: readonly RulePart[], { sto
   return new Set([...stores, ...offline]);
 }
 
-/** Two stores of a machine that is left can have copies of two rules. */
+/** Returns true if two stores of one surviving machine can hold copies of two different rules. */
 function mayMeet({ where }: SurvivalModel, parts: readonly RulePart[], { stores }: Hit): boolean {
   const users = new Map<string, { readonly rules: Set<RulePart>; readonly stores: Set<number> }>();
   for (const part of parts) {
@@ -170,7 +170,7 @@ function mayMeet({ where }: SurvivalModel, parts: readonly RulePart[], { stores 
   return [...users.values()].some((user) => user.rules.size > 1 && user.stores.size > 1);
 }
 
-/** `gone`: the stores that take no copy. */
+/** Returns the repair outcome for one rule. `gone` are the stores that take no copy. */
 function repairOfRule(
   model: SurvivalModel,
   { tree, spreads, copies: replicas, placed, locations, members, rule }: RulePart,
@@ -214,7 +214,7 @@ function repairOfRule(
   };
 }
 
-/** Whether two copies of a Region can stand on one machine of a pool. */
+/** Returns true if two copies of a Region can be on one machine of a pool. */
 function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean {
   if (copies <= 1) return false;
   if (shape.kind === 'pool') return shape.machines.some(({ stores }) => stores > 1);
@@ -225,10 +225,7 @@ function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean 
   });
 }
 
-/**
- * The most copies of a Region that can stand on the stores of a machine whose stores PD takes for several
- * places.
- */
+/** Returns the most copies of a Region that can be on a machine whose stores PD sees in several locations. */
 function mostOn(spreads: Spreads, shape: Shape, copies: number, isOn: (mark: string) => boolean): number {
   if (copies === 0) return 0;
   if (shape.kind === 'pool') {
@@ -250,7 +247,7 @@ function mostOn(spreads: Spreads, shape: Shape, copies: number, isOn: (mark: str
   return most + gains.slice(0, take).reduce((sum, gain) => sum + gain, 0);
 }
 
-/** A location label tells the machines apart. */
+/** Returns true if a location label distinguishes the machines. */
 function knowsMachines({ levels }: SurvivalModel, locations: StoreLocations): boolean {
   return levels.some(({ level, isMachine }) => isMachine && locations.levels.includes(level));
 }
@@ -259,7 +256,7 @@ function machinesLeft({ machines }: StoreLocations, failed: ReadonlySet<number>)
   return new Set(machines.filter((_, store) => !failed.has(store))).size;
 }
 
-/** The coarsest location label on which the copies are closer together than before the failure, by their scores. */
+/** Returns the coarsest location label on which the copies are closer together than before, by their isolation scores. */
 function loweredLevel({ levels }: StoreLocations, before: number, after: number): string | undefined {
   return levels.find((_, level) => {
     const worth = 100 ** (levels.length - 1 - level);
@@ -267,7 +264,7 @@ function loweredLevel({ levels }: StoreLocations, before: number, after: number)
   });
 }
 
-/** Places that PD tells apart on a level: a store without a label is where any other may be. */
+/** Returns the number of locations that PD distinguishes on a level. A missing label matches any other value. */
 function placesLeft(
   { values }: StoreLocations,
   members: ReadonlySet<number>,

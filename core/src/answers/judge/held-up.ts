@@ -1,4 +1,4 @@
-/** What keeps PD from making copies for which there are places: settings that stop it, and disks without room. */
+/** Finds what blocks a repair although the rules have locations for the copies: PD's settings, or disks without room. */
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -14,20 +14,20 @@ import { repairWords } from '../diagnosis/messages/repair';
 import { obstaclesOf } from '../diagnosis/repair-obstacles';
 import type { SurvivalModel } from './model';
 
-/** `blocked`: copies stay missing. `same-machine`: other disks are full, so that two of a Region share a machine. */
+/** A hindered repair. `blocked`: copies stay missing. `same-machine`: full disks force two copies onto one machine. */
 export interface HeldUp {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
-  /** The share of the Regions that stay a copy short, where disks decide it. */
+  /** The fraction of Regions that stay one copy short, if the simulation of the disks decided the outcome. */
   readonly lacking?: number;
-  /** Whether full disks are among the causes. Copies also stay missing where too few stores are left. */
+  /** True if full disks are among the causes. Copies also stay missing if too few stores are left. */
   readonly lacksRoom?: boolean;
 }
 
-/** Different levels ask about the same stores, so each play is kept as long as its Regions. */
+/** The cached simulations for each layout of Regions. Different levels ask about the same sets of stores. */
 const plays = remembered((_: Refill) => new Map<string, HeldUp | undefined>());
 
-/** Returns the setting that stops all repair. Undefined where there is none. */
+/** Returns the setting that stops all repair, or undefined if there is none. */
 export function repairStop({
   view,
 }: Description): { readonly setting: string; readonly why: Message } | undefined {
@@ -38,7 +38,10 @@ export function repairStop({
     : undefined;
 }
 
-/** `failed`: indexes of the stores among those of TiKV. Nothing where all copies come back, each on its own machine. */
+/**
+ * Returns what hinders the repair after the TiKV stores with the indexes `failed` are lost. Returns undefined if all
+ * copies are rebuilt, each on its own machine.
+ */
 export function heldUp(model: SurvivalModel, failed: ReadonlySet<number>): HeldUp | undefined {
   const { cluster, where, data } = model;
   const why = repairStop(cluster)?.why;
@@ -48,7 +51,7 @@ export function heldUp(model: SurvivalModel, failed: ReadonlySet<number>): HeldU
   return isAmple ? undefined : play(model, lost, data.parts);
 }
 
-/** Plays PD's checkers, and returns whether some Regions stay a copy short for want of room. */
+/** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
 export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
   return play(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
 }

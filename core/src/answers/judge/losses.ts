@@ -23,9 +23,9 @@ import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
 import { beyondReach, refusedPart } from './reach';
 
-/** Equivalent single failures, and the state that each of them leaves. */
+/** A set of equivalent single failures, and the state that each of them leaves. */
 export interface Loss {
-  /** The first is the example. */
+  /** The equivalent domains. The first serves as the example. */
   readonly domains: readonly [FailureDomain, ...FailureDomain[]];
   readonly after: AfterLoss;
 }
@@ -36,18 +36,18 @@ export interface LossLevel {
   readonly losses: readonly Loss[];
 }
 
-/** `formulas` is quick enough for a keystroke. `sample` also places Regions one by one where no formula is exact. */
+/** How a loss is judged. `formulas` is fast enough for a keystroke. `sample` also places Regions if no formula is exact. */
 export type Depth = 'formulas' | 'sample';
 
-/** A sample of Regions counts at most so many equivalent failures together. */
+/** The maximum number of equivalent failures over which a sample of Regions is averaged. */
 const alikeMost = 128;
 
-/** Returns the failure that the plan wants to survive. Without an objective it is the loss of one machine. */
+/** Returns the failure that the plan must survive. Without an objective it is the loss of one machine. */
 export function survivalWanted({ demand, isKubernetes }: Description): SurviveLevel {
   return demand.subject.plan?.objectives.survive ?? unstatedSurvival[isKubernetes ? 'pods' : 'machines'];
 }
 
-/** Returns the index of the level that `wanted` names, or -1 where the cluster has no such level. */
+/** Returns the index of the level that the objective names, or -1 if the cluster has no such level. */
 export function levelIndex(levels: readonly FailureLevel[], { value, unit }: SurviveLevel): number {
   if (unit === 'process') return levels.length - 1;
   const word = levelWord(value).toLowerCase();
@@ -57,8 +57,8 @@ export function levelIndex(levels: readonly FailureLevel[], { value, unit }: Sur
 }
 
 /**
- * Returns the level of `wanted` and all finer ones, or all levels where nothing is wanted. A level with a single value counts
- * only where it is wanted: nobody expects a cluster in one region to survive the loss of that region.
+ * Returns the level of `wanted` and all finer levels, or all levels if `wanted` is undefined. A level with a single
+ * value counts only if `wanted` names it: nobody expects a cluster in one region to survive the loss of that region.
  */
 export function levelsFrom(
   levels: readonly FailureLevel[],
@@ -74,7 +74,7 @@ export function levelsFrom(
   return levels.filter(({ level, domains }, at) => at >= machines || (domains.length > 1 && isFiner(level)));
 }
 
-/** Returns the losses of these levels, in steps of some milliseconds. */
+/** Returns the losses of these levels, yielding every few milliseconds. */
 export function* judgingLevels(
   models: Models,
   levels: readonly FailureLevel[],
@@ -86,7 +86,7 @@ export function* judgingLevels(
 
 const judged = rememberedPair((_: Models, _domains: readonly FailureDomain[]): { losses?: Loss[] } => ({}));
 
-/** Returns one loss for each kind of these domains, in steps of some milliseconds. */
+/** Returns one loss for each set of equivalent domains, yielding every few milliseconds. */
 export function* judgingLosses(
   models: Models,
   domains: readonly FailureDomain[],
@@ -99,7 +99,7 @@ export function* judgingLosses(
   for (const alike of groupBy(domains, byPlace).values()) {
     const counted = models.filter((model) => mayLoseQuorum(model, [alike[0]]));
     for (const model of counted) yield* model.settling();
-    // Where Regions are counted, domains that stand alike can still differ in the Regions that they take offline.
+    // If Regions are counted, domains with equivalent locations can still take different numbers of Regions offline.
     const keys = counted.flatMap((model) => failureKeyOf(model) ?? []);
     for (const same of groupBy(alike, (domain) => keys.map((keyOf) => keyOf([domain])).join()).values()) {
       const others = same.slice(0, alikeMost).map((domain) => [domain]);
@@ -111,20 +111,20 @@ export function* judgingLosses(
   return losses;
 }
 
-/** Returns the models that losses are judged with. Undefined where the failures of the cluster cannot be worked out. */
+/** Returns the models for judging losses, or undefined if the cluster's failures cannot be computed. */
 export function modelsToJudge(cluster: Description, depth: Depth): Models | undefined {
   return beyondReach(survivalClasses(cluster)) === undefined
     ? acceptedModels(survivalModels(cluster))?.[depth]
     : undefined;
 }
 
-/** Returns the models at each depth. Undefined where PD refuses the rules of the cluster's own data. */
+/** Returns the models for each depth, or undefined if PD refuses the rules of the main class of data. */
 export function acceptedModels(models: SurvivalModels): Record<Depth, Models> | undefined {
   return refusedPart(models.main) === undefined ? atEachDepth(models) : undefined;
 }
 
 const atEachDepth = remembered(({ main, others }: SurvivalModels): Record<Depth, Models> => {
-  // Data under a rule that PD refuses stays under the other rules.
+  // If PD refuses a rule, its data stays under the other rules, so that class is dropped.
   const accepted = others.filter((model) => refusedPart(model) === undefined);
   const sample: Models = [main, ...accepted];
   if (sample.every(({ hasSample, copysets }) => !hasSample && copysets === undefined))
@@ -140,7 +140,7 @@ const atEachDepth = remembered(({ main, others }: SurvivalModels): Record<Depth,
   return { sample, formulas: [plain(main), ...accepted.map(plain)] };
 });
 
-/** Returns the state after these domains are lost together. Undefined where the cluster's failures cannot be worked out. */
+/** Returns the state after these domains are lost together, or undefined if the cluster's failures cannot be computed. */
 export function afterNamedLoss(
   cluster: Description,
   domains: readonly FailedDomain[],
@@ -152,8 +152,9 @@ export function afterNamedLoss(
 }
 
 /**
- * Returns the nodes of the failed domain with the most TiKV, if all Regions have a quorum while only that one is down.
- * The other domains are then enough to end the outage. Returns none if those have as many stores.
+ * Returns the nodes of the failed domain with the most TiKV stores, if all Regions have a quorum while only that
+ * domain is down. Restoring the other domains then ends the outage. Returns no nodes unless the others have fewer
+ * stores.
  */
 export function canStayDown(cluster: Description, domains: readonly FailedDomain[]): readonly Node[] {
   const storesIn = (some: readonly FailedDomain[]) =>
@@ -168,7 +169,7 @@ export function canStayDown(cluster: Description, domains: readonly FailedDomain
   return isEnough ? largest.nodes : [];
 }
 
-/** Returns the losses that the plan wants to survive, or else those of one machine. None with `survive: none`. */
+/** Returns the losses that the plan must survive, by default those of one machine. Empty with `survive: none`. */
 export function wantedLosses(cluster: Description, depth: Depth): LossLevel[] {
   const wanted = cluster.demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
   const models = wanted.unit === 'nothing' ? undefined : modelsToJudge(cluster, depth);

@@ -38,61 +38,62 @@ import {
   tornMachines,
 } from './store-signs';
 
-/** What the models of all classes of data have in common. */
+/** The fields that the models of all classes of data share. */
 interface Ground extends StoresByState {
   readonly cluster: Description;
-  /** What has failed already, beside the TiKV stores in `down`. */
+  /** The nodes that have already failed, apart from the TiKV stores, which are in `down`. */
   readonly gone: FailureDomain;
   readonly where: Whereabouts;
   readonly levels: readonly FailureLevel[];
-  /** The stores' labels come from Kubernetes' nodes and are not known yet: PD may place as it likes. */
+  /** True if the stores' labels come from Kubernetes Nodes and are unknown, so that any placement is possible. */
   readonly labelsUnknown: boolean;
-  /** The Regions of a dump, to be counted instead of expected. */
+  /** The Regions of a complete dump. If present, they are counted instead of using the formulas. */
   readonly copysets: Copysets | undefined;
-  /** Lays out the Regions that `refill` plays, in steps of some milliseconds. */
+  /** Lays out the Regions that `refill` simulates, yielding every few milliseconds. */
   readonly refilling: () => Generator<void>;
-  /** Whether missing copies find room; nothing where it is not known how much there is. */
+  /** Returns the simulation that checks whether missing copies find room. Undefined if the data or disks are unknown. */
   readonly refill: () => Refill | undefined;
-  /** The TiKV stores and their disks, as a sample is made with them. */
+  /** The TiKV stores and their disks, as the input of a sample. */
   readonly engine: EmptyStores;
 }
 
-/** A cluster made ready for questions on what the data of one class survives. */
+/** A cluster prepared for questions about which failures one class of data survives. */
 export interface SurvivalModel extends Ground {
   readonly data: SurvivalClass;
-  /** All stores by the location labels that tell them apart, to find failures that are alike. */
+  /** All stores, nested by their location labels, for finding equivalent failures. */
   readonly tree: PlacementTree;
   readonly equivalence: Equivalence;
-  /** Labels nest, and nothing else sets stores of one machine apart: failures that are alike by place are alike. */
+  /**
+   * True if the labels nest and a machine's stores are alike, so that locations alone show which failures are
+   * equivalent.
+   */
   readonly isSymmetric: boolean;
-  /** What the rules ask for: one part in most clusters, voters before learners. */
+  /** One entry for each placement rule, voters before learners. Most clusters have a single entry. */
   readonly parts: readonly RulePart[];
-  /** Left out, since no store is there for them; where nothing else has voters they are among the parts. */
+  /** The rules that are left out because no store matches them. If no other rule has voters, they stay in `parts`. */
   readonly nowhere: readonly Rule[];
-  /** Voters that are wanted, and that PD places: fewer where stores or the isolation level allow no more. */
+  /** The voters that the rules require, and the voters that PD can place given the stores and the isolation level. */
   readonly replicas: number;
   readonly placed: number;
-  /** A sample of Regions, where no formula is exact; made when it is asked for. */
+  /** Returns a sample of Regions, built on demand. Undefined if the formulas are exact or no sample can be built. */
   readonly steady: () => Steady | undefined;
   readonly hasSample: boolean;
-  /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
+  /** Builds the sample in advance, yielding every few milliseconds. */
   readonly settling: () => Generator<void>;
 
-  /** The sample follows the counts of Regions in a dump of the stores. */
+  /** True if the sample follows the Region counts in a dump of the stores. */
   readonly hasCounts: boolean;
-  /** Machines whose stores have different labels: PD takes them for several places. */
+  /** The stores of each machine whose stores have different labels, so that PD sees them in several locations. */
   readonly tornMachines: readonly (readonly number[])[];
 }
 
-/** The models of a cluster: of its own data, and of each kind that policies or rules set apart. */
+/** The models of a cluster: one for its main data, and one for each class that policies or rules place differently. */
 export interface SurvivalModels {
   readonly main: SurvivalModel;
   readonly others: readonly SurvivalModel[];
 }
 
-/**
- * What lies beyond is not worked out: nobody keeps so many copies, and PD's score loses its meaning before.
- */
+/** The maximum number of copies that is judged. Nobody keeps more, and PD's score loses its meaning before that. */
 export const replicasMax = limits.copies;
 export const levelsMax = 16;
 
@@ -109,7 +110,7 @@ function modelsOf(cluster: Description, down: readonly FailedDomain[]): Survival
   const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
   return {
     main: modelOf(ground, main),
-    // Where the Regions are counted a dump has those of all classes in one.
+    // A dump of the Regions covers all classes at once, so one model is enough.
     others: ground.copysets === undefined ? others.map((data) => modelOf(ground, data)) : [],
   };
 }
@@ -157,7 +158,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
   const [first] = rules;
   const places = placesFor(first?.locationLabels ?? [], first === undefined ? -1 : isolationIndexOf(first));
   const torn = tornMachines(places);
-  // A dump of the Regions says more than their counts.
+  // A dump of the Regions is more precise than the stores' Region counts, so the counts are then ignored.
   const counts = countGroups(copysets === undefined ? engine : { ...engine, peers: undefined });
   const signs = signsOf(engine.stores, rules, counts);
   const isNested =
@@ -174,7 +175,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     .map((rule) => rulePart(rule, engine.stores, locationsFor, config.schedule.enableWitness))
     .sort((a, b) => Number(b.votes) - Number(a.votes));
   const voting = parts.filter(({ votes }) => votes);
-  // Without a dump, what else is on a disk is an estimate. It limits a repair, but is no reason to give up exact shares.
+  // Without a dump, other data on a disk is an estimate. It limits a repair, but does not rule out exact formulas.
   const compared = cluster.dumps.includes('store') ? engine.stores : engine.stores.map(withFreeDisk);
   // On unequal domains the formulas give stores different shares, which a dump with equal counts contradicts.
   const fitsCounts = engine.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
@@ -204,7 +205,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
   };
 }
 
-/** PD refuses a rule that no store matches, and does nothing for one that has lost its last: the others hold. */
+/** Separates out the rules that no store matches. PD refuses or ignores such a rule, and the other rules still apply. */
 function withStores(
   all: readonly Rule[],
   stores: readonly Store[],
@@ -215,10 +216,7 @@ function withStores(
   return { rules, nowhere: all.filter((rule) => !hasStore(rule)) };
 }
 
-/**
- * The formulas hold: each rule spreads its copies over equal domains of equal stores, and no rule takes a store that
- * another might.
- */
+/** Returns true if the formulas are exact: each rule uses equal domains of equal stores, and no two rules share a store. */
 function isClosed(parts: readonly RulePart[], stores: readonly Store[], counts: readonly number[]): boolean {
   const used = new Set<number>();
   for (const part of parts) {
@@ -241,7 +239,7 @@ function kindAt(stores: readonly Store[], at: number): string {
   return store === undefined ? '' : kindOf(store);
 }
 
-/** Without disks and data nobody knows what fits; beyond so many stores each has too few Regions to say it. */
+/** Returns true if a repair can be simulated: data and disks are known, and there are few enough stores for a sample. */
 function canRefill({ data, stores }: Description): boolean {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return (

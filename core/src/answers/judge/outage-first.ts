@@ -1,4 +1,4 @@
-/** An outage that is there already comes first in every answer, with its recovery. */
+/** Puts an ongoing outage first in every answer, together with its recovery steps. */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -40,15 +40,15 @@ const causes = {
   ),
 };
 
-/** The outage for people. */
+/** The wording of an outage. */
 export interface OutageWords {
   readonly isCertain: boolean;
   readonly headline: Message;
-  /** Whole sentences that name the nodes. */
+  /** The cause, in whole sentences that name the nodes. */
   readonly cause: Message;
 }
 
-/** A lost PD makes the headline, because it stops all requests and must return first. */
+/** Words an outage. A lost PD provides the headline, because it stops all requests and must be restored first. */
 export function outageWords({ unavailable, basis, stores, removed, members }: OutageNow): OutageWords {
   const kind = basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
   const storeNames = [...stores.map(({ id }) => id), ...removed.map((id) => `store ${id}`)];
@@ -68,7 +68,7 @@ export function outageWords({ unavailable, basis, stores, removed, members }: Ou
   };
 }
 
-/** The answer with the outage as its headline, as a condition, and in `now`. Unchanged where nothing is offline. */
+/** Returns the answer with an ongoing outage as its headline, as a condition and in `now`. Unchanged without an outage. */
 export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
   cluster: Description,

@@ -1,8 +1,9 @@
 /**
- * Whether data is offline now. Every answer and the rule `state/offline-now` ask here.
+ * Decides whether data is offline now. Every answer and the rule `state/offline-now` use this module.
  *
- * Only a leader reports a Region to PD. Without a quorum there is none, so PD keeps the last record: a leader, and no down
- * peer. A quorum therefore follows from the states of the voters' stores, and never from `leader` or `down_peers`.
+ * Only a leader reports a Region to PD. A Region without a quorum has no leader, so PD keeps its last record, which
+ * shows a leader and no down peer. The quorum is therefore derived from the states of the voters' stores, and never
+ * from `leader` or `down_peers`.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -19,13 +20,13 @@ import { copysetsOf } from './copies/gathered';
 import { expectedOutage, fewestPlacedVoters } from './outage';
 
 export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {
-  /** Share of the Regions, 0..1, of which no voter with data answers. */
+  /** The fraction of Regions, 0..1, for which no voter with data answers. */
   readonly lost: number;
-  /** The TiKV stores that do not answer. None where all Regions have a quorum. */
+  /** The TiKV stores that do not answer. Empty if all Regions have a quorum. */
   readonly stores: readonly Node[];
-  /** PD's ids of the stores that have left the cluster and still hold voters. None where all Regions have a quorum. */
+  /** PD's ids of the stores that have left the cluster and still hold voters. Empty if all Regions have a quorum. */
   readonly removed: readonly number[];
-  /** The PD members that are down. None where PD has a majority. */
+  /** The PD members that are down. Empty if PD has a majority. */
   readonly members: readonly Node[];
 }
 
@@ -33,7 +34,7 @@ type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis'>;
 
 const served: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
 
-/** Undefined where every Region has a quorum and PD a majority, as far as the files show. */
+/** Returns the ongoing outage, or undefined if the files show a quorum for every Region and a majority for PD. */
 export const outageNow: (cluster: Description) => OutageNow | undefined = remembered(
   (cluster: Description) => {
     const dead = deadMembers(cluster.nodes);
@@ -41,7 +42,8 @@ export const outageNow: (cluster: Description) => OutageNow | undefined = rememb
     const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
     const silent = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
     const removed = removedStores(cluster);
-    // Voters on unknown stores alone more likely mean that the dumps do not belong together. The reader warns of that.
+    // Voters on unknown stores alone more likely mean that the dumps do not belong together, which the reader
+    // reports.
     const isHit = silent.length > 0 || removed.some(({ isTombstone }) => isTombstone);
     const shares = isHit ? sharesOf(cluster, tikv, silent) : served;
     if (shares.unavailable === 0)
@@ -69,7 +71,7 @@ function sharesOf(
   const answering = tikv.flatMap((one) => (silent.includes(one) ? [] : one.store.id));
   const listed = counted(regions.columns, answering.join());
   if (regions.isWhole) return listed;
-  // A part of the Regions proves an outage, but gives only the least that it can be.
+  // A partial dump of the Regions proves an outage, but gives only a lower bound of its size.
   const guess = expected(cluster, tikv, silent);
   const part = Math.min(1, regions.count / data.regions);
   if (listed.unavailable === 0) return guess;
@@ -80,7 +82,7 @@ function sharesOf(
   };
 }
 
-/** `answering`: the ids of those stores, joined by commas. The count outlives the keystrokes in a topology. */
+/** Counts the Regions without a quorum. `answering` has the live stores' ids as text, so the cache survives file edits. */
 const counted = remembered((columns: RegionColumns, answering: string): Shares => {
   const indexOf = new Map(answering.split(',').map((id, index) => [Number(id), index]));
   const copysets = new Copysets(copysetsOf(columns, indexOf, new Set(), 0), indexOf.size, new Set());
@@ -93,7 +95,7 @@ function expected(
   tikv: readonly DescribedStore[],
   silent: readonly DescribedStore[],
 ): Shares {
-  // PD has rebuilt the copies of a store on which it counts none.
+  // If PD counts no Region on a store, it has already rebuilt that store's copies.
   const hasCounts = cluster.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
   const holding = silent.flatMap(({ node, store }) => (hasCounts && store.regionCount === 0 ? [] : node));
   if (holding.length === 0 || holding.length <= spareMembers(fewestPlacedVoters(cluster))) return served;
@@ -106,7 +108,7 @@ function expected(
   };
 }
 
-/** Labels or rules that no file has may keep the voters of every Region off all but one of the silent stores. */
+/** Returns true if unknown labels or rules may limit every Region to one voter on the unreachable stores. */
 function arePlacesUnseen({ standings, unknownLabels }: Description): boolean {
   const { storeLabels, locationLabels, policies } = standings;
   return unknownLabels.length > 0 || [storeLabels, locationLabels, policies].includes('unknown');

@@ -1,4 +1,4 @@
-/** The size of an outage for the simulator, so that it and `survive` give one answer. */
+/** Computes the size of an outage for the simulator, so that the simulator and `survive` give the same answer. */
 
 import { remembered } from '../../base/collections/remembered';
 import { isDownState } from '../../input/cluster/shown';
@@ -11,7 +11,7 @@ import { survivalClasses } from './data-classes';
 import { type SurvivalModel, survivalModels } from './model';
 import { beyondReach, refusedPart } from './reach';
 
-/** A model for each class of data, with its share of all Regions. The simulator says itself which stores are down. */
+/** Returns each class's model and fraction of all Regions. All stores count as up: the simulator passes the failed ones. */
 const modelsOf = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
   const classes = survivalClasses(cluster);
   if (beyondReach(classes) !== undefined) return [];
@@ -26,17 +26,17 @@ const modelsOf = remembered((cluster: Description): readonly (readonly [Survival
   return [main, ...others].flatMap((model) => (refusedPart(model) ? [] : [[model, shareOf(model)] as const]));
 });
 
-/** Does the long part of the first `expectedOutage` of a cluster, in steps of some milliseconds. */
+/** Does the slow part of a cluster's first `expectedOutage` in advance, yielding every few milliseconds. */
 export function* preparingOutages(cluster: Description): Generator<void> {
   for (const [model] of modelsOf(cluster)) yield* model.settling();
 }
 
-/** The fewest voters that PD gives a Region of any class of data. No sample is made for it. */
+/** Returns the fewest voters that PD gives a Region in any class of data. It builds no sample. */
 export function fewestPlacedVoters(cluster: Description): number {
   return Math.min(...modelsOf(cluster).map(([{ placed }]) => placed));
 }
 
-/** Over all classes of data. A class that `survive` cannot judge adds nothing. */
+/** Returns the outage summed over all classes of data. A class that `survive` cannot judge adds nothing. */
 export const expectedOutage: ExpectedOutage = (cluster, failed) => {
   const outage = { unavailable: 0, lost: 0 };
   for (const [model, share] of failed.length === 0 ? [] : modelsOf(cluster)) {

@@ -1,4 +1,4 @@
-/** The data for which no survival is worked out. */
+/** Detects the data for which survival cannot be computed. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { RulePart } from './copies/rule-parts';
@@ -10,12 +10,12 @@ const messages = {
   levels: tr('There are {count} location-labels. Survival can be calculated only for up to {max}.'),
 };
 
-/** A rule without any store that it may use. */
+/** Returns a rule that no store matches, or undefined if there is none. */
 export function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {
   return where.stores.length === 0 ? undefined : parts.find(({ members }) => members.size === 0);
 }
 
-/** Why an answer is not worked out. */
+/** Returns why survival cannot be computed (too many copies or location labels), or undefined if it can. */
 export function beyondReach(classes: readonly SurvivalClass[]): Message | undefined {
   const copies = Math.max(...classes.map(({ rules }) => rules.reduce((sum, { count }) => sum + count, 0)));
   const levels = Math.max(

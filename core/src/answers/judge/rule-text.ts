@@ -1,4 +1,4 @@
-/** A placement rule in words. */
+/** The messages that describe a placement rule. */
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 
@@ -11,7 +11,7 @@ const messages = {
   none: tr(''),
 };
 
-/** `2 followers on stores with zone=z2|z3, kept apart by host`. */
+/** Describes a rule, such as `2 followers on stores with zone=z2|z3, spread by host`. */
 export function ruleWords({ role, count, labelConstraints, locationLabels }: Rule): Message {
   const constraints = labelConstraints.map(
     ({ key, op, values }) => `${op === 'in' ? '' : '!'}${key}=${values.join('|')}`,

@@ -1,4 +1,7 @@
-/** What keeps stores from being exchanged with others, beside the places that their labels name. */
+/**
+ * Computes signs: short texts for what, besides location, keeps a store from being interchangeable with other stores.
+ * A mark is a store's sign together with its state.
+ */
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { pairScore } from '../../engines/placement/location';
@@ -17,8 +20,8 @@ import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
 /**
- * Stores get one number where PD has counted about as many copies on them, from 0 for the fullest. All get 0 where it has not
- * counted. After a scale-out the new stores have their own.
+ * Returns a group number for each store, equal for stores with about as many copies, and 0 for the fullest. Without
+ * counts from PD all numbers are 0. After a scale-out the new stores form their own group.
  */
 export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'peers'>): readonly number[] {
   if (peers === undefined) return stores.map(() => 0);
@@ -31,7 +34,7 @@ export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'pee
   return peers.map((count) => groupOf.get(count) ?? 0);
 }
 
-/** The rules that may use a store, its disk, its weights and its group of `counts`; empty for all where nothing sets any apart. */
+/** Returns each store's sign, from its matching rules, disk, weights and group in `counts`. All empty if none differs. */
 export function signsOf(
   stores: readonly Store[],
   rules: readonly Rule[],
@@ -40,17 +43,17 @@ export function signsOf(
   return numbered(stores.map((store, at) => `${matchingRules(store, rules)} ${kindOf(store)} ${counts[at]}`));
 }
 
-/** A digit for each rule: 1 if it may use the store. */
+/** Returns one digit for each rule: 1 if the rule may use the store. */
 function matchingRules(store: Store, rules: readonly Rule[]): string {
   return rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0')).join('');
 }
 
-/** Rounds after which stores that still look alike are taken to be: more tell nothing new in practice. */
+/** The number of rounds of colour refinement. In practice, more rounds distinguish no further stores. */
 const rounds = 2;
 
 /**
- * Tells stores apart by how near they are to which others, where the labels do not nest: a place in the tree then says
- * too little of them. Colour refinement: two stores stay alike while all that they are near to is alike.
+ * Refines the signs by each store's distances to the other stores, for labels that do not nest into a tree. This is
+ * colour refinement: two stores keep the same sign while their neighbourhoods are alike.
  */
 export function refined(signs: readonly string[], values: StoreLocations['values']): readonly string[] {
   let colours = signs;
@@ -76,7 +79,7 @@ function numbered(signs: readonly string[]): readonly string[] {
   return signs.map((sign) => (numbers.size <= 1 ? '' : `?#${numbers.get(sign)}`));
 }
 
-/** A tree knows the stores of one machine in one pool by one mark. */
+/** Returns true if all stores of a machine in a pool have the same mark. The tree keeps only one mark for a machine. */
 export function distinguishes({ root, marks }: PlacementTree): boolean {
   const isPlain = (node: PlacementNode): boolean =>
     node.machines.every((machine) => new Set(machine.map((store) => marks[store])).size <= 1) &&
@@ -84,7 +87,7 @@ export function distinguishes({ root, marks }: PlacementTree): boolean {
   return isPlain(root);
 }
 
-/** Machines whose stores have different labels. */
+/** Returns the stores of each machine whose stores have different labels. Such a machine is called torn. */
 export function tornMachines({
   values,
   machines,
@@ -96,27 +99,27 @@ export function tornMachines({
     const known = found.get(machine) ?? { stores: [], places: new Set<string>() };
     const place = JSON.stringify(location);
     known.stores.push(store);
-    // The isolation level alone minds the case.
+    // Only the isolation level is case-sensitive.
     known.places.add(isolationIndex < 0 ? place.toLowerCase() : place);
     found.set(machine, known);
   });
   return [...found.values()].filter(({ places }) => places.size > 1).map(({ stores }) => stores);
 }
 
-/** Stores that are not simply up, as a dump says. */
+/** The indexes of the stores that a dump shows as down or leaving. */
 export interface StoresByState {
-  /** They have failed already, and fail with whatever else does. */
+  /** The stores that have already failed. They count as failed in every failure. */
   readonly down: ReadonlySet<number>;
-  /** They are being taken out: they serve, and get no copies any more. */
+  /** The stores that are being removed. They still serve, but receive no more copies. */
   readonly leaving: ReadonlySet<number>;
 }
 
-/** Whether a mark is that of a store on the torn machine of this index. */
+/** Returns true if a mark belongs to a store on the torn machine with this index. */
 export function isTorn(mark: string, machine: number): boolean {
   return mark.split('?')[0] === `t${machine}`;
 }
 
-/** Stores are not interchangeable where their machine is torn, their state differs, or it is not known where they stand. */
+/** Returns each store's mark. Marks differ for a torn machine, another state, an unknown location or another sign. */
 export function marksOf(
   { stores }: Whereabouts,
   levels: readonly FailureLevel[],
@@ -137,12 +140,12 @@ export function marksOf(
   return marks.map((mark, store) => `${mark}${signs[store] ?? ''}`);
 }
 
-/** For each member, what sets it apart from the others of its kind; empty where nothing sets any apart. */
+/** For each member, a sign that distinguishes it from others of its kind. All are empty if the members are alike. */
 export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] };
 
 /**
- * The loss of a large node is not that of a small one, and one that is gone already cannot fail again. Data under other rules
- * takes room on the stores that those rules match, so it decides a repair too.
+ * Returns the signs of all members. A large node differs from a small one, and a node that is down cannot fail again.
+ * Data under other rules takes room on the stores that those rules match, so the matching rules count too.
  */
 export function memberSigns(where: Whereabouts, cluster: Description, gone: FailureDomain): MemberSigns {
   const groups = usualLoad(cluster).length > 0 ? fleetWithOtherBytes(cluster).groups : [];
@@ -156,7 +159,7 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
   );
   const rules = cluster.classes.flatMap((one) => one.rules).filter((rule) => !isForTiflash(rule));
   const matching = new Map(cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]));
-  // The loss of a full store takes its trouble away, and that of its neighbour does not.
+  // Losing a full store removes its problem, while losing another store does not, so full stores are distinct.
   const full = new Set(fullStores(cluster).map(({ id }) => id));
   const of = (kind: keyof Members) => {
     const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];

@@ -1,4 +1,4 @@
-/** Whether PD makes the TiFlash replicas of a failure anew. They can go only to other TiFlash stores. */
+/** Decides whether PD rebuilds the TiFlash replicas that a failure takes. Only other TiFlash stores can hold them. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -26,11 +26,11 @@ const messages = {
 
 /** The TiFlash replicas of one class of data. */
 interface Replicas {
-  /** The class, as an index. */
+  /** The index of the class of data. */
   readonly part: number;
-  /** The stores that its rule may use. */
+  /** The stores that the class's TiFlash rule may use. */
   readonly stores: readonly DescribedStore[];
-  /** Of each Region, as far as there are stores. */
+  /** The number of replicas of each Region, limited by the number of stores. */
   readonly count: number;
 }
 
@@ -45,13 +45,13 @@ const replicasOf = remembered(({ classes, stores }: Description): readonly Repli
   ),
 );
 
-/** Nothing where the failure takes no TiFlash replica of the model's data. */
+/** Returns the outcome of TiFlash's repair, or undefined if the failure takes no TiFlash replica of the model's data. */
 export function tiflashHealingOf(
   { cluster, where, data, copysets, gone }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
 ): Unrendered<TiflashHealing> | undefined {
-  // Where the Regions of a dump are counted, one model has all classes.
+  // If the Regions of a dump are counted, one model covers all classes.
   const asked = replicasOf(cluster).filter(({ part }) => copysets !== undefined || data.parts.has(part));
   if (asked.length === 0) return undefined;
   const domains = [...failed, gone];
@@ -77,7 +77,7 @@ export function tiflashHealingOf(
   return hitBy(certain).length === 0 ? undefined : answer('full', message(messages.full));
 }
 
-/** A store that is taken out gets nothing more. */
+/** Returns the stores that can take a replica. A store that is being removed takes none. */
 function takers({ stores }: Replicas, lost: ReadonlySet<Node>): DescribedStore[] {
   return stores.filter(({ node, state }) => state === 'Up' && !lost.has(node));
 }

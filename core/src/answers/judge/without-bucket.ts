@@ -1,4 +1,4 @@
-/** What the loss of S3 does to the Write Nodes. `simulate` and `why` both take their figures and sentences from here. */
+/** Computes the effect of an S3 outage on the Write Nodes. `simulate` and `why` share these figures and sentences. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
@@ -26,19 +26,19 @@ const messages = {
   ),
 };
 
-/** The worst of the Write Nodes, with the plan's writes of today. Each figure is undefined where it is not known. */
+/** The backlog of the worst Write Node under the plan's current writes. A figure is undefined if it is unknown. */
 export interface Backlog {
-  /** What it gathers on its disk. */
+  /** The rate at which the backlog grows on the node's disk. */
   readonly bytesPerSecond: Interval | undefined;
   readonly roomBytes: number | undefined;
-  /** How long S3 must be away to fill the disk. */
+  /** The duration of an S3 outage that fills the disk. */
   readonly fillsInMs: Interval | undefined;
-  /** The time to catch up, as a multiple of the time without S3. Null where the node cannot keep up with the writes. */
+  /** The time to catch up, as a multiple of the outage's duration. Null if the node cannot keep up with the writes. */
   readonly catchUp: Interval | null | undefined;
   readonly areCoresAssumed: boolean;
 }
 
-/** For a Write Node of unknown size. TiDB's documentation recommends the high end for TiFlash. */
+/** The cores assumed for a Write Node of unknown size. TiDB's documentation recommends the high end for TiFlash. */
 export const assumedCores: Interval = { low: 8, mid: 16, high: 32 };
 
 export function backlogOf(cluster: Description): Backlog {
@@ -75,7 +75,7 @@ export function backlogOf(cluster: Description): Backlog {
   };
 }
 
-/** Returns what stops and what goes on, and how long the disks of the Write Nodes last. */
+/** Returns sentences on what stops, what continues, and how long the disks of the Write Nodes last. */
 export function bucketMessages({ bytesPerSecond, fillsInMs }: Backlog): Message[] {
   const disk =
     fillsInMs === undefined
@@ -84,7 +84,7 @@ export function bucketMessages({ bytesPerSecond, fillsInMs }: Backlog): Message[
   return [message(messages.stops), disk];
 }
 
-/** Prints a range of milliseconds: `2.4 h (2 h to 3.2 h)`, or one time where the ends read alike. */
+/** Prints a range of milliseconds: `2.4 h (2 h to 3.2 h)`, or a single time if both ends print the same. */
 export function printTimes(range: Interval): Message {
   const [low, mid, high] = [printDuration(range.low), printDuration(range.mid), printDuration(range.high)];
   return low.text === high.text ? mid : message(messages.range, { low, mid, high });

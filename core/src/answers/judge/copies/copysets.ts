@@ -2,22 +2,22 @@ import { majority } from '../../../base/facts/majority';
 import { type CopysetColumns, roleAt } from './gathered';
 import { type Shares, tidy } from './shares';
 
-/** Shares that were counted, Region by Region. */
+/** The fractions of Regions that a failure affects, obtained by counting Regions. */
 export interface Counted extends Shares {
-  /** The most voters of one Region on failed stores. */
+  /** The largest number of voters that one Region has on failed stores. */
   readonly most: number;
 }
 
-/** Stores that fail together: what becomes of the Regions they touch, worked out once. */
+/** A set of stores that fail together, with the cached effect on the Regions that have peers there. */
 interface Group {
   readonly number: number;
   readonly stores: readonly number[];
-  /** By how many Regions each outcome changes if nothing else fails. */
+  /** The change in the number of Regions for each outcome if only this group fails. */
   readonly change: Readonly<Sums>;
   readonly most: number;
 }
 
-/** The kinds of Regions on each store of a cluster, one store after the other. */
+/** An index from store to kinds: the kinds on store `s` are at `starts[s]` up to `starts[s + 1]` in `kinds`. */
 interface KindsByStore {
   readonly starts: Uint32Array;
   readonly kinds: Uint32Array;
@@ -30,26 +30,29 @@ const outcomes = ['unavailable', 'lost', 'degraded'] as const;
 type Sums = Record<(typeof outcomes)[number], number>;
 
 /**
- * Regions of a dump, or of a sample, to be counted under any failure. A Region has a quorum as long as most of its voters
- * stand; in a joint consensus, most of the old and most of the new ones. It is lost where no voter with
- * data is left: a witness holds none, and from learners nothing is restored.
+ * Counts the Regions of a dump or a sample under any failure. A kind is a set of Regions with the same stores and
+ * roles.
+ *
+ * A Region has a quorum while a majority of its voters is up. In joint consensus it needs a majority of both the old
+ * and the new voters. A Region is lost if no voter with data is left: a witness holds no data, and nothing is
+ * restored from learners.
  */
 export class Copysets {
   private readonly total: number;
   private readonly ofStore: KindsByStore;
-  /** Without any failure: some Regions may lack something already. */
+  /** The counts without any further failure. Some Regions may already lack copies. */
   private readonly base: Group;
   private readonly groups = new Map<readonly number[], Group>();
-  /** What failures of large groups together do: it takes long, and is asked more than once. */
+  /** The cached results for combined failures of large groups, which are slow to count and requested repeatedly. */
   private readonly remembered = new Map<string, Counted>();
-  /** Of the group that was asked about last, with others mostly: the kinds that it shares with each store. */
+  /** The by-store index of the kinds on the most recently used group, for finding the kinds that it shares with others. */
   private shared: { readonly group: Group; readonly ofStore: KindsByStore } | undefined;
-  /** Stores that are gone in the count at hand. */
+  /** For each store, 1 if the store has failed in the current count. */
   private readonly gone: Uint8Array;
   private readonly seen: Uint32Array;
   private round = 0;
 
-  /** `stores`: how many TiKV stores there are; those that are `down` fail with whatever else does. */
+  /** `stores` is the number of TiKV stores. The stores in `down` count as failed in every failure. */
   constructor(
     private readonly sets: CopysetColumns,
     private readonly stores: number,
@@ -65,8 +68,8 @@ export class Copysets {
   }
 
   /**
-   * Only Regions with peers in several of the failed groups are looked at again: what a group alone does is
-   * remembered, by the list that names it.
+   * Counts the effect of the failed groups. Each group's own effect is cached by the identity of its list, so only
+   * the Regions with peers in several groups are examined again.
    */
   count(failed: readonly (readonly number[])[]): Counted {
     const groups = failed.filter(({ length }) => length > 0).map((stores) => this.groupOf(stores));
@@ -99,7 +102,7 @@ export class Copysets {
     return counted;
   }
 
-  /** Kinds of Regions with peers in more groups than one. */
+  /** Returns the kinds that have peers in more than one group. */
   private sharedBy(groups: readonly Group[]): ArrayLike<number> {
     const [first, second] = groups;
     if (first === undefined || second === undefined) return [];
@@ -114,7 +117,7 @@ export class Copysets {
     return [...shared];
   }
 
-  /** Pairs come in rows of the same first member: what that touches is put in order once for all of them. */
+  /** Returns the by-store index of a group's kinds. It is cached, because consecutive pairs share their first group. */
   private sharedWith(group: Group): KindsByStore {
     if (this.shared?.group === group) return this.shared.ofStore;
     const ofStore = this.byStore(this.kindsOn(group.stores, this.ofStore));
@@ -122,7 +125,7 @@ export class Copysets {
     return ofStore;
   }
 
-  /** Each kind once, whichever of the stores it is on. */
+  /** Returns the distinct kinds that have a peer on any of the stores. */
   private kindsOn(stores: readonly number[], { starts, kinds }: KindsByStore): Uint32Array {
     this.round++;
     const size = stores.reduce((sum, store) => sum + (starts[store + 1] ?? 0) - (starts[store] ?? 0), 0);
@@ -177,7 +180,7 @@ export class Copysets {
     return group;
   }
 
-  /** The Regions of these kinds by what becomes of them when the groups fail. */
+  /** Returns the number of Regions of these kinds for each outcome when the groups fail. */
   private sum(kinds: ArrayLike<number>, failed: readonly Pick<Group, 'stores'>[]) {
     this.gone.fill(0);
     for (const store of this.down) this.gone[store] = 1;
@@ -188,7 +191,7 @@ export class Copysets {
     return { sums, most };
   }
 
-  /** Adds the Regions of a kind to what becomes of them, and gives the number of their voters that are gone. */
+  /** Adds the Regions of a kind to their outcomes in `sums`, and returns the number of their failed voters. */
   private addKind(kind: number, sums: Sums): number {
     const { starts, stores, roles, wanted, regions } = this.sets;
     let [now, before, nowUp, beforeUp, withData] = [0, 0, 0, 0, 0];

@@ -5,10 +5,10 @@ import type { Pool, Split } from './shape';
 import type { Spread, Spreads } from './spread';
 
 /**
- * The chance that 0, 1, 2… of the copies of a Region in a domain are on failed stores: exact for the
- * placement that `Spreads` describes. In a pool it is the hypergeometric distribution; in a split the
- * distributions of the domains inside are multiplied over all choices of who has one copy more, those without
- * a failed store all at once.
+ * Returns the probabilities that 0, 1, 2… of a Region's copies in a domain are on failed stores. The result is exact
+ * for the placement that `Spreads` describes. In a pool (stores that no label distinguishes) the distribution is
+ * hypergeometric. In a split (a domain with child domains) the children's distributions are convolved over all
+ * choices of the children that hold one extra copy. Children without a failed store are handled together.
  */
 export function failedCopies(node: PlacementNode, hit: Hit, copies: number, spreads: Spreads): number[] {
   const failed = hit.failed.get(node) ?? 0;
@@ -19,7 +19,7 @@ export function failedCopies(node: PlacementNode, hit: Hit, copies: number, spre
   return splitChances(shape, hit.children.get(node) ?? [], hit, copies, spreads);
 }
 
-/** Every choice of `copies` of the pool's stores is equally likely. */
+/** Returns the hypergeometric distribution, because every choice of `copies` stores in the pool is equally likely. */
 function poolChances({ stores }: Pool, failed: number, copies: number): number[] {
   const all = binomial(stores, copies);
   const most = Math.min(failed, copies);
@@ -29,7 +29,7 @@ function poolChances({ stores }: Pool, failed: number, copies: number): number[]
   );
 }
 
-/** n over k; 0 where k is more than n. */
+/** Returns the binomial coefficient "n choose k", which is 0 if k exceeds n. */
 function binomial(n: number, k: number): number {
   let value = k > n ? 0 : 1;
   for (let i = 0; i < k; i++) value = (value * (n - i)) / (i + 1);
@@ -47,7 +47,7 @@ function splitChances(
   const lots = spreads.lotsOf(split, copies);
   const groupOf = groupIndex(split);
   const untouched = split.groups.map(({ count }) => count);
-  // chances[t]: with t of the hit domains among those that have one more, each way with its weight.
+  // chances[t] is the weighted distribution for the case that t of the affected domains hold an extra copy.
   let chances: number[][] = [[1]];
   for (const child of children) {
     const index = groupOf(child);
@@ -81,7 +81,7 @@ function withChild(
   return next;
 }
 
-/** Fills the choices up with domains that were not hit. */
+/** Returns the final distribution, after assigning the remaining extra copies to the domains without a failed store. */
 function choose(
   chances: readonly number[][],
   untouched: readonly number[],
@@ -111,7 +111,7 @@ function addTo(into: number[][], at: number, polynomial: readonly number[], weig
   into[at] = target;
 }
 
-/** Multiplies two polynomials. For the chances of two independent counts, that gives the chances of their sum. */
+/** Multiplies two polynomials. For the distributions of two independent counts, that gives the distribution of the sum. */
 export function product(a: readonly number[], b: readonly number[]): number[] {
   const result = new Array<number>(a.length + b.length - 1).fill(0);
   a.forEach((x, i) => {

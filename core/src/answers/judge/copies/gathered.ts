@@ -1,39 +1,39 @@
-/** Regions by where their peers are: those that stand alike are counted together. */
+/** Groups Regions into kinds. Regions of one kind have the same stores and roles, so they are counted together. */
 import { Column } from '../../../input/cluster/column';
 import { type PeerRole, peerRoles } from '../../../input/cluster/running';
 import type { RegionColumns } from '../../../model/description/regions';
 
-/** Kinds of Regions as columns, since a dump of millions may have as many. */
+/** The kinds of Regions in columnar form, because a dump with millions of Regions may have as many kinds. */
 export interface CopysetColumns {
   readonly count: number;
-  /** How many Regions of each kind there are. */
+  /** The number of Regions of each kind. */
   readonly regions: Uint32Array;
-  /** Peers of kind k stand at `starts[k]` to `starts[k + 1]`. */
+  /** The peers of kind k are at the indexes `starts[k]` up to `starts[k + 1]`. */
   readonly starts: Uint32Array;
-  /** The index of each peer's store, -1 for one that is gone, and that of its role in `peerRoles`. */
+  /** For each peer, the index of its store (-1 if the store is gone) and the index of its role in `peerRoles`. */
   readonly stores: Int32Array;
   readonly roles: Uint8Array;
-  /** Voters that each is to have. */
+  /** The number of voters that each kind should have. */
   readonly wanted: Uint8Array;
 }
 
-/** Peers are kept as one number each, so that they are sorted and compared at once. */
+/** The number of low bits for a peer's role. Store and role are packed into one number, which sorts and compares fast. */
 const roleBits = 3;
 
 export class Gathered {
-  /** The peers of the Region at hand, in order. */
+  /** The packed peers of the current Region, sorted. */
   private readonly peers: number[] = [];
   private readonly packed = new Column(Uint32Array);
   private readonly starts = new Column(Uint32Array);
   private readonly regions = new Column(Uint32Array);
-  /** The kinds by the hash of their peers, from 1; 0 is free. At least half of them are. */
+  /** A hash table of kind index + 1, keyed by the peers. 0 is an empty slot. The table is at most half full. */
   private slots = new Uint32Array(1024);
 
   constructor() {
     this.starts.push(0);
   }
 
-  /** A peer of the Region that `add` closes. `store`: the index, or -1; `role`: that in `peerRoles`. */
+  /** Adds a peer to the current Region, which `add` finishes. `store` is an index or -1; `role` indexes `peerRoles`. */
   addPeer(store: number, role: number): void {
     const { peers } = this;
     const peer = ((store + 1) << roleBits) | role;
@@ -59,7 +59,7 @@ export class Gathered {
     peers.length = 0;
   }
 
-  /** `replicas`: voters that every Region should have; one that has more wants them all. */
+  /** Returns the kinds as columns. A Region should have `replicas` voters, or its current number if that is larger. */
   columns(replicas: number): CopysetColumns {
     const packed = this.packed.array();
     const starts = this.starts.array();
@@ -89,7 +89,7 @@ export class Gathered {
     this.slots = wider;
   }
 
-  /** Where the kind with these peers is, or would be put. */
+  /** Returns the slot that holds the kind with these peers, or the empty slot in which it belongs. */
   private slotOf(slots: Uint32Array, peers: readonly number[]): number {
     let hash = peers.length;
     for (const peer of peers) hash = Math.imul(hash ^ peer, 0x9e3779b1) ^ (hash >>> 15);
@@ -108,7 +108,7 @@ export class Gathered {
   }
 }
 
-/** `indexOf`: the index of a TiKV store by its id; `elsewhere`: the ids of TiFlash's. */
+/** Groups a dump's Regions into kinds. `indexOf` maps a TiKV store's id to its index. `elsewhere` has TiFlash's ids. */
 export function copysetsOf(
   { count, starts, stores, roles }: RegionColumns,
   indexOf: ReadonlyMap<number, number>,
@@ -126,7 +126,7 @@ export function copysetsOf(
   return gathered.columns(replicas);
 }
 
-/** The index of a role in `peerRoles`, as columns have it. */
+/** The index of each role in `peerRoles`, as stored in the columns. */
 export const roleAt = Object.fromEntries(peerRoles.map((role, at) => [role, at])) as Readonly<
   Record<PeerRole, number>
 >;

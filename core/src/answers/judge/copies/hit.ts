@@ -2,14 +2,14 @@ import { append } from '../../../base/collections/maps';
 import { machineMark, type PlacementNode, type PlacementTree } from './placement-tree';
 import type { MachineStores, Part, Shape } from './shape';
 
-/** A set of failed stores, as the placement tree sees it. */
+/** A set of failed stores, indexed by the nodes of the placement tree. */
 export interface Hit {
   readonly stores: ReadonlySet<number>;
-  /** Failed stores of every domain that has some. */
+  /** The number of failed stores in each domain that has any. */
   readonly failed: ReadonlyMap<PlacementNode, number>;
-  /** The domains inside with failed stores, by the domain that holds them. */
+  /** For each domain, its child domains that have failed stores. */
   readonly children: ReadonlyMap<PlacementNode, readonly PlacementNode[]>;
-  /** The failed stores of each machine, by the pool that holds it: counts by the machine's index. */
+  /** For each pool (a leaf of the tree), the number of failed stores by the index of their machine. */
   readonly machines: ReadonlyMap<PlacementNode, ReadonlyMap<number, number>>;
 }
 
@@ -35,7 +35,7 @@ export function hitOf(tree: PlacementTree, stores: ReadonlySet<number>): Hit {
   return { stores, failed, children, machines };
 }
 
-/** The shape of a domain without its failed stores. */
+/** Returns the shape of a domain without its failed stores. */
 export function survivorsOf(tree: PlacementTree, node: PlacementNode, hit: Hit): Shape {
   if (!hit.failed.has(node)) return node.shape;
   const { shape } = node;
@@ -52,7 +52,7 @@ export function survivorsOf(tree: PlacementTree, node: PlacementNode, hit: Hit):
   return tree.shapes.split(parts, shape.worth, shape.single);
 }
 
-/** Returns the mark of a machine in a pool. */
+/** Returns the mark of a machine in a pool. Machines with different marks are not interchangeable. */
 export function markOf(tree: PlacementTree, node: PlacementNode, machine: number): string {
   return machineMark(tree.marks, node.machines[machine] ?? []);
 }

@@ -2,55 +2,56 @@ import { append, groupBy } from '../../../base/collections/maps';
 import { isolationKey } from '../../../engines/placement/location';
 import { type MachineStores, type Shape, Shapes } from './shape';
 
-/** The stores nested as PD nests them. */
+/** The stores nested by their location labels, as PD nests them. An inner node is called a split, and a leaf a pool. */
 export interface PlacementTree {
   readonly root: PlacementNode;
-  /** For each store, the domains that hold it, from the root to its pool; none for one that is no member. */
+  /** For each store, the domains that contain it, from the root to its pool. Empty for a store that is not a member. */
   readonly chains: readonly (readonly PlacementNode[])[];
   /** For each store, the index of its machine in its pool. */
   readonly machineIndexes: readonly number[];
   readonly shapes: Shapes;
-  /**
-   * No pair of stores is nearer or further than the nesting says: labels are complete, or what is missing is
-   * made up for.
-   */
+  /** True if the nesting gives PD's distance for every pair of stores: labels are complete, or gaps make no difference. */
   readonly exact: boolean;
-  /** For each store, what keeps it from being exchanged with others; empty for most. */
+  /** For each store, a mark that keeps it from being interchangeable with other stores. Empty for most stores. */
   readonly marks: readonly string[];
 }
 
 export interface PlacementNode {
   readonly id: number;
-  /** Coarse to fine, `zone=z1/host=h1`; empty at the root. */
+  /** The labels from coarse to fine, such as `zone=z1/host=h1`. Empty at the root. */
   readonly path: string;
   readonly shape: Shape;
-  /** Domains of a split; none in a pool. */
+  /** The child domains of a split. Empty in a pool. */
   readonly children: readonly PlacementNode[];
-  /** In a pool, the stores of each machine; none in a split. */
+  /** The stores of each machine in a pool. Empty in a split. */
   readonly machines: readonly (readonly number[])[];
-  /** For stores without the label that tells their siblings apart: what PD gives for one of each. */
+  /**
+   * If these stores lack the label that separates their siblings, PD's score for one of them paired with a sibling's
+   * store.
+   */
   readonly unnamedWorth: number | undefined;
 }
 
-/** What PD knows of the stores, and what sets them apart besides. Lists by store. */
+/** The locations of the stores in PD, and what else distinguishes the stores. Lists other than `levels` are by store. */
 export interface StoreLocations {
-  /** Keys of the location labels, coarse to fine. */
+  /** The keys of the location labels, from coarse to fine. */
   readonly levels: readonly string[];
   readonly values: readonly (readonly string[])[];
   readonly machines: readonly string[];
   /** Stores with different marks are never interchangeable. */
   readonly marks: readonly string[];
-  /** The level of which a domain takes one copy at most; -1 for none. */
+  /** The index of the isolation level, on which a domain holds at most one copy. -1 if there is none. */
   readonly isolationIndex: number;
 }
 
 /**
- * Nests stores by their location labels as PD compares them: coarse to fine, without case, a missing value
- * being the same place as every other. So a level on which at most one value occurs tells nothing apart, and
- * where several occur, stores without one differ from the others only by their finer labels. The isolation
- * level compares with case and takes a missing value for one of its own, so that what it separates can still
- * be one place.
- * `members` are the stores that may be used at all.
+ * Nests stores by their location labels as PD compares them: from coarse to fine, ignoring case, and with a missing
+ * value equal to every other value. So a level with at most one value separates nothing. On a level with several
+ * values, stores without a value differ from the others only by their finer labels.
+ *
+ * The isolation level is case-sensitive and treats a missing value as a value of its own, so it can separate stores
+ * that are otherwise one location. `members` are the stores that may be used.
+ *
  * Source: tikv/pd pkg/core/store.go CompareLocation, pkg/schedule/filter/filters.go isolationFilter.
  */
 export function placementTree(
@@ -76,7 +77,7 @@ export function placementTree(
   return { root, chains, machineIndexes, shapes, exact: builder.exact, marks: stores.marks };
 }
 
-/** Returns the mark of a machine with these stores. They can have different marks, as when only one of them is down. */
+/** Returns the mark of a machine with these stores. The stores' marks can differ, for example if only one store is down. */
 export function machineMark(marks: readonly string[], stores: readonly number[]): string {
   const own = stores.map((store) => marks[store] ?? '');
   return own.every((mark) => mark === own[0]) ? (own[0] ?? '') : own.sort().join('+');
@@ -84,7 +85,7 @@ export function machineMark(marks: readonly string[], stores: readonly number[])
 
 interface Standing {
   readonly path: string;
-  /** One copy at most from here on down. */
+  /** True if this domain holds at most one copy. */
   readonly single: boolean;
   readonly unnamedWorth: number | undefined;
 }
@@ -100,7 +101,7 @@ class Builder {
     private readonly shapes: Shapes,
   ) {}
 
-  /** Splits stores by the label of `level` and the finer ones. */
+  /** Splits stores by the label of `level` and by the finer labels. */
   split(members: readonly number[], level: number, standing: Standing): PlacementNode {
     if (level >= this.stores.levels.length) return this.pool(members, standing);
     const named = new Map<string, number[]>();
@@ -121,7 +122,10 @@ class Builder {
     return this.node(children, this.worth(level), standing);
   }
 
-  /** One domain of a level; at the isolation level it takes one copy for each value as written. */
+  /**
+   * Builds one domain of a level. At the isolation level it holds one copy for each case-sensitive spelling of its
+   * value.
+   */
   private domain(
     members: readonly number[],
     level: number,
@@ -169,9 +173,7 @@ class Builder {
     return finer < 0 ? 0 : 100 ** finer;
   }
 
-  /**
-   * Any two stores of different groups differ on the first level, from `level` on, on which any has a value.
-   */
+  /** Returns true if any two stores of different groups differ on the first level, from `level` on, that has a value. */
   private areApart(groups: readonly (readonly number[])[], level: number): boolean {
     if (level >= this.stores.levels.length) return true;
     const values = groups.map(
@@ -182,7 +184,7 @@ class Builder {
     return !all.has('') && all.size === values.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** What PD gives for two stores that differ on the first finer level on which any of these has a value. */
+  /** Returns PD's score for two stores that differ on the first finer level on which any of `members` has a value. */
   private finerWorth(members: readonly number[], level: number): number {
     for (let finer = level + 1; finer < this.stores.levels.length; finer++) {
       if (members.some((store) => this.value(store, finer) !== '')) return this.worth(finer);

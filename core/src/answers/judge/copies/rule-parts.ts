@@ -1,4 +1,4 @@
-/** The copies that one placement rule asks for, on the stores that it may use, nested by its own location labels. */
+/** Models the copies of one placement rule: the stores that the rule may use, nested by the rule's location labels. */
 
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Rule } from '../../../engines/placement/model/rule';
@@ -11,22 +11,22 @@ import { Spreads } from './spread';
 
 export interface RulePart {
   readonly rule: Rule;
-  /** A learner has no voice, a witness no data. */
+  /** Whether the rule's peers vote and hold data. A learner does not vote, and a witness holds no data. */
   readonly votes: boolean;
   readonly hasData: boolean;
-  /** Stores that it may use. */
+  /** The indexes of the stores that the rule may use. */
   readonly members: ReadonlySet<number>;
   readonly locations: StoreLocations;
   readonly tree: PlacementTree;
   readonly spreads: Spreads;
-  /** Copies that are wanted, and that find a place. */
+  /** The number of copies that the rule requires, and the number that PD can place. */
   readonly copies: number;
   readonly placed: number;
-  /** -1 where none is in force. */
+  /** The index of the isolation level among the location labels, or -1 if there is none. */
   readonly isolationIndex: number;
 }
 
-/** `locationsFor`: the stores by a list of location labels, with an isolation level that may be none. */
+/** Builds the model of a rule. `locationsFor` locates the stores by a list of labels and an isolation index, or -1. */
 export function rulePart(
   rule: Rule,
   stores: readonly Store[],
@@ -51,23 +51,23 @@ export function rulePart(
   };
 }
 
-/** A level that is none of the location labels counts as the coarsest, as in PD; -1 for none. */
+/** Returns the index of the isolation level, or -1 for none. As in PD, an unlisted level counts as the coarsest label. */
 export function isolationIndexOf({ isolationLevel, locationLabels }: Rule): number {
   if (isolationLevel === '' || locationLabels.length === 0) return -1;
   return Math.max(0, locationLabels.indexOf(isolationLevel));
 }
 
-/** No choice among unequal domains and no missing label: the chances of failed copies are exact. */
+/** Returns true if the probabilities are exact: no label is missing, and PD never chooses among unequal domains. */
 export function isExact({ tree, spreads, placed }: RulePart): boolean {
   return tree.exact && spreads.isEven(tree.root.shape, placed);
 }
 
-/** Chances of 0, 1, 2… failed copies of the rule. */
+/** Returns the probabilities that 0, 1, 2… copies of the rule are on failed stores. */
 export function chancesOf(part: RulePart, failed: ReadonlySet<number>): number[] {
   return failedCopies(part.tree.root, hitOf(part.tree, failed), part.placed, part.spreads);
 }
 
-/** The fewest and the most copies of the rule that can be on failed stores: `freely`, however near to one another. */
+/** Returns the fewest and the most copies of the rule that can be on failed stores. `freely` ignores the locations. */
 export function boundsOf(part: RulePart, failed: ReadonlySet<number>, freely: boolean): Extremes {
   if (freely || !part.tree.exact) {
     const gone = [...failed].filter((store) => part.members.has(store)).length;
@@ -77,16 +77,17 @@ export function boundsOf(part: RulePart, failed: ReadonlySet<number>, freely: bo
   return extremesOf(chancesOf(part, failed));
 }
 
-/** Rules that may use the same stores take them from one another: a store holds one copy of a Region at most. */
-
-/** Returns how many copies of all these rules find a store of their own among those that are left. Rules may compete for stores. */
+/**
+ * Returns how many copies of these rules can be placed on the remaining stores. Rules that may use the same stores
+ * compete for them, because a store holds at most one copy of a Region.
+ */
 export function copiesWithStores(parts: readonly RulePart[], gone: ReadonlySet<number>): number {
   const wanted = parts.reduce((sum, { copies }) => sum + copies, 0);
   const open = parts.map(({ members }) => [...members].filter((store) => !gone.has(store)));
   if (open.every((stores) => stores.length >= wanted)) return wanted;
   const seats = parts.flatMap(({ copies }, at) => new Array<readonly number[]>(copies).fill(open[at] ?? []));
   const takenBy = new Map<number, readonly number[]>();
-  // Who needs a store that is taken has it if the other finds a further one (Kuhn's matching).
+  // A copy takes an occupied store if the occupant can move to another store (Kuhn's matching algorithm).
   const seat = (stores: readonly number[], tried: Set<number>): boolean =>
     stores.some((store) => {
       if (tried.has(store)) return false;

@@ -1,35 +1,34 @@
 /**
- * Which of several domains get one copy more: a random set of fixed size. Among equal domains every set is
- * equally likely. Among unequal ones the chance of each follows the number of its stores, as balancing evens
- * out their fill, and the sets have maximum entropy (conditional Poisson sampling), which adds no dependence
- * of its own.
- * Source: Chen, Dempster and Liu, Weighted finite population sampling to maximize entropy (Biometrika 81,
+ * Models which of several domains hold one extra copy, as a random set of fixed size. Among equal domains every set
+ * is equally likely. Among unequal domains the probability of each follows its number of stores, because balancing
+ * evens out their fill. The sets then have maximum entropy (conditional Poisson sampling), which adds no further
+ * dependence. Source: Chen, Dempster and Liu, Weighted finite population sampling to maximize entropy (Biometrika 81,
  * 1994).
  */
 
-/** `count` equal domains, each with `stores` stores and `fixed` copies in any case. */
+/** A group of `count` equal domains, each with `stores` stores and at least `fixed` copies. */
 export interface Member {
   readonly count: number;
   readonly stores: number;
   readonly fixed: number;
 }
 
-/** `count` equal domains of which each gets one more with a chance between 0 and 1. */
+/** A group of `count` equal domains, each of which holds an extra copy with a probability between 0 and 1. */
 export interface Candidates {
   readonly count: number;
   readonly chance: number;
 }
 
-/** Who gets one of `take` further copies, group by group: with chance 1, 0, or by lot. */
+/** The probability that a domain of each group holds an extra copy: 1, 0, or in between for a random draw. */
 export interface Selection {
   readonly chances: readonly number[];
-  /** How many go by lot, after those with chance 1. */
+  /** The number of extra copies that are drawn at random, after the domains with probability 1 have theirs. */
   readonly take: number;
-  /** The lot is the same for all. */
+  /** True if all domains have the same probability. */
   readonly even: boolean;
 }
 
-/** `take` of all the domains get one more; fewer than there are. */
+/** Returns the probabilities if `take` domains hold an extra copy. `take` is less than the number of domains. */
 export function selectionOf(members: readonly Member[], take: number): Selection {
   const [first] = members;
   const even = members.every(({ stores, fixed }) => stores === first?.stores && fixed === first?.fixed);
@@ -39,10 +38,10 @@ export function selectionOf(members: readonly Member[], take: number): Selection
   return { chances, take: take - sure, even };
 }
 
-/** A set of domains is drawn with a probability in proportion to the product of its members' weights. */
+/** The weights of a random draw. A set's probability is proportional to the product of its domains' weights. */
 export interface Lots {
   readonly weights: readonly number[];
-  /** Sum of the products over all sets. */
+  /** The sum of those products over all sets. */
   readonly ways: number;
 }
 
@@ -56,8 +55,8 @@ function weighted(candidates: readonly Candidates[], weights: readonly number[])
 }
 
 /**
- * Chances that even out the copies a store: each domain wants its share of all copies by its stores, less
- * what it has, within 0 and 1. The level that makes them sum to `take` lies between two of the bounds.
+ * Returns the probabilities that even out the copies per store. A domain's probability is its share of all copies by
+ * stores, minus its fixed copies, clamped to 0..1. The fill at which they sum to `take` lies between two of `bounds`.
  */
 function balancedChances(members: readonly Member[], take: number): number[] {
   const at = (fill: number) =>
@@ -79,13 +78,13 @@ function balancedChances(members: readonly Member[], take: number): number[] {
   return at(low).map(snap);
 }
 
-/** Rounding must not turn what is sure into a choice. */
+/** Rounds a probability near 0 or 1, so that a rounding error does not turn a certainty into a random draw. */
 function snap(chance: number): number {
   if (chance < 1e-9) return 0;
   return chance > 1 - 1e-9 ? 1 : chance;
 }
 
-/** Weights under which each domain is drawn with its chance, by fixed-point iteration. */
+/** Returns the weights under which each domain is drawn with its probability, by fixed-point iteration. */
 function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   let weights = candidates.map(({ chance }) => chance / (1 - chance));
   for (let round = 0; round < 500 && take > 0; round++) {
@@ -105,9 +104,7 @@ function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   return weights;
 }
 
-/**
- * For each number of chosen domains up to `take`, the sum over all choices of the product of their weights.
- */
+/** Returns, for each number of chosen domains up to `take`, the sum over all choices of the product of their weights. */
 export function combinationsOf(
   groups: readonly { readonly count: number; readonly weight: number }[],
   take: number,

@@ -1,19 +1,19 @@
 /**
- * Where copies can stand, as PD sees it, without names: two domains of one shape can be exchanged and nothing
- * changes. Everything that is worked out for a domain is worked out once for its shape.
+ * Defines shapes: the structure of a domain as PD sees it, without names. Two domains of the same shape are
+ * interchangeable, so every result for a domain is computed once for its shape.
  */
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 
-/** Stores that no location label tells apart, so that each choice of them is as good as another. */
+/** A set of stores that no location label distinguishes, so that PD rates every choice among them equally. */
 export interface Pool {
   readonly kind: 'pool';
   readonly id: number;
   readonly stores: number;
-  /** Copies of one Region that fit. */
+  /** The number of copies of one Region that fit. */
   readonly room: number;
-  /** At most one copy in all: a domain of the isolation level. */
+  /** True if the whole domain holds at most one copy, because it is a domain of the isolation level. */
   readonly single: boolean;
   readonly machines: readonly MachineStores[];
 }
@@ -21,39 +21,39 @@ export interface Pool {
 /** The stores of one machine in a pool. */
 export interface MachineStores {
   readonly stores: number;
-  /** What sets it apart from others of its size; empty for most. */
+  /** A mark that distinguishes the machine from other machines of its size. Empty for most machines. */
   readonly mark: string;
 }
 
-/** Domains that differ in one location label. */
+/** A domain whose child domains differ in one location label. */
 export interface Split {
   readonly kind: 'split';
   readonly id: number;
   readonly stores: number;
   readonly room: number;
-  /** What PD's isolation score gives for two copies in different domains. */
+  /** PD's isolation score for two copies in different child domains. */
   readonly worth: number;
   readonly single: boolean;
   readonly groups: readonly Group[];
 }
 
-/** Equal domains side by side. */
+/** The sibling domains that have the same shape. */
 export interface Group {
   readonly shape: Shape;
   readonly count: number;
-  /** Stores without the label, and what PD gives for such a store and one of another group. */
+  /** Set for stores without the split's label: PD's score for such a store paired with a store of another group. */
   readonly unnamedWorth: number | undefined;
 }
 
 export type Shape = Pool | Split;
 
-/** A child of a split that is about to be made. */
+/** A child of a split that is being built. */
 export interface Part {
   readonly shape: Shape;
   readonly unnamedWorth: number | undefined;
 }
 
-/** Makes shapes so that equal ones are one object. */
+/** Creates and interns shapes, so that equal shapes are the same object. */
 export class Shapes {
   private readonly known = new Map<string, Shape>();
 
@@ -77,7 +77,7 @@ export class Shapes {
   }
 
   private intern<T extends Shape>(key: string, make: (id: number) => T): T {
-    // A key names one kind of shape, so that what is known under it is of that kind.
+    // The key includes the kind of shape, so the cached shape has the type `T`.
     return cached(this.known, key, () => make(this.known.size)) as T;
   }
 }
@@ -86,7 +86,7 @@ function compareMachines(a: MachineStores, b: MachineStores): number {
   return a.stores - b.stores || (a.mark < b.mark ? -1 : a.mark > b.mark ? 1 : 0);
 }
 
-/** `1 1 1 2` as `1x3 2x1`. */
+/** Returns a run-length encoding: `1 1 1 2` becomes `1x3 2x1`. */
 function runs(sorted: readonly string[]): string {
   return [...groupBy(sorted, (item) => item)].map(([item, { length }]) => `${item}x${length}`).join(' ');
 }

@@ -2,14 +2,14 @@ import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
 import type { ShareRange } from '../../../model/results/results';
 
-/** Expected shares of Regions, 0..1. */
+/** The expected fractions of Regions in each state, 0..1. */
 export interface Shares {
   readonly unavailable: number;
   readonly lost: number;
   readonly degraded: number;
 }
 
-/** Copies of a Region that PD placed, and how many it was to place. */
+/** The number of copies of a Region that PD placed, and the number that the rules require. */
 export interface Copies {
   readonly placed: number;
   readonly replicas: number;
@@ -21,12 +21,12 @@ export interface Extremes {
   readonly most: number;
 }
 
-/** Failed copies that leave a Region without a quorum. */
+/** Returns the number of failed copies that leaves a Region without a quorum. */
 export function breaking(placed: number): number {
   return spareMembers(placed) + 1;
 }
 
-/** `chances[x]`: that x copies of a Region are on failed stores. */
+/** Returns the affected fractions of Regions. `chances[x]` is the probability that x copies are on failed stores. */
 export function sharesOf(chances: readonly number[], { placed, replicas }: Copies): Shares {
   const share = (keep: (gone: number) => boolean) =>
     tidy(chances.reduce((total, chance, gone) => total + (keep(gone) ? chance : 0), 0));
@@ -39,17 +39,17 @@ export function sharesOf(chances: readonly number[], { placed, replicas }: Copie
 }
 
 /**
- * What placements can make of the unavailable share. Balanced stores fix the mean number of failed copies,
- * isolation the least and the most. Among all distributions with that mean, the share with at least
- * `breaking` copies is least where the others have one less and these the most, and greatest where the others
- * have the least and these just enough.
+ * Returns the range of the unavailable fraction over all placements. Balanced stores fix the mean number of failed
+ * copies, and isolation fixes the minimum and maximum. The fraction is lowest if the unavailable Regions lose the
+ * maximum and all others lose `breaking` - 1. It is highest if the unavailable Regions lose exactly `breaking` and
+ * all others lose the minimum.
  */
 export function rangeOf(chances: readonly number[], placed: number): ShareRange {
   const mean = sum(chances.map((chance, gone) => chance * gone));
   return rangeWithin({ mean, ...extremesOf(chances) }, placed);
 }
 
-/** The same of what is known of the distribution of failed copies. */
+/** Returns the range of the unavailable fraction from the minimum, mean and maximum number of failed copies. */
 export function rangeWithin(
   { least, mean, most }: Extremes & { readonly mean: number },
   placed: number,
@@ -63,7 +63,7 @@ export function rangeWithin(
   };
 }
 
-/** Returns the fewest and the most failed copies that have a chance. */
+/** Returns the fewest and the most failed copies that have a probability above 0. */
 export function extremesOf(chances: readonly number[]): Extremes {
   return {
     least: chances.findIndex((chance) => chance > 0),
@@ -71,18 +71,18 @@ export function extremesOf(chances: readonly number[]): Extremes {
   };
 }
 
-/** Returns the range where only the fewest and the most failed copies are known, and not their mean. */
+/** Returns the range if only the fewest and the most failed copies are known, and not their mean. */
 export function looseRangeOf({ least, most }: Extremes, placed: number): ShareRange {
   const isBroken = (gone: number) => Number(placed > 0 && gone >= breaking(placed));
   return { low: isBroken(least), high: isBroken(most) };
 }
 
-/** Returns the range where nothing is known of how PD places the copies, and `failed` of the `stores` fail. */
+/** Returns the range if nothing is known about PD's placement, and `failed` of the `stores` fail. */
 export function anyPlacement(failed: number, stores: number, placed: number): ShareRange {
   return looseRangeOf({ least: placed - (stores - failed), most: Math.min(failed, placed) }, placed);
 }
 
-/** Sums of chances carry rounding errors: twelve digits are right on every machine. */
+/** Rounds a fraction to twelve digits. Sums of probabilities have rounding errors, but that many agree on every machine. */
 export function tidy(share: number): number {
   if (share < 1e-12) return 0;
   return share > 1 - 1e-12 ? 1 : Number(share.toPrecision(12));

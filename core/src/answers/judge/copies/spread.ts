@@ -3,29 +3,32 @@ import { type Candidates, type Lots, lotsOf, type Member, selectionOf } from './
 import type { Group, Shape, Split } from './shape';
 
 /**
- * How the copies in a domain are shared among the domains inside once PD has settled: every one of group `g`
- * has `fixed[g]`, and `take` of those in the free groups have one more.
+ * The distribution of a domain's copies among its child domains once PD has settled. Each child in group `g` holds
+ * `fixed[g]` copies, and `take` of the children in the `free` groups hold one extra copy.
  */
 export interface Spread {
   readonly fixed: readonly number[];
   readonly free: readonly FreeGroup[];
   readonly take: number;
-  /** All free domains are alike in what they may get, so that the choice among them is uniform and exact. */
+  /** True if all free domains are alike, so that the choice among them is uniform and exact. */
   readonly even: boolean;
 }
 
 export interface FreeGroup extends Candidates {
-  /** Index of the group in the shape. */
+  /** The index of the group in the shape. */
   readonly group: number;
 }
 
 /**
- * Spreads copies as PD's isolation score favours it: as evenly as the rooms allow, since a pair that differs
- * on a coarser level outweighs all finer ones. Who gets one more is decided by what it is worth further down;
- * where that is equal, by balance: PD evens out the stores' fill as long as the score stays, so that chances
- * follow the numbers of stores. Stores that lack the label come last: a copy there is no further from the
- * others than a finer label says. One object serves the shapes of one `Shapes`, whose ids it remembers by.
- * Source: tikv/pd pkg/core/store.go DistinctScore, pkg/schedule/checker/replica_strategy.go.
+ * Distributes copies as PD's isolation score favours: as evenly as each domain's room allows, because a pair that
+ * differs on a coarser level outweighs all finer levels.
+ *
+ * An extra copy goes to the domain in which it adds most to the score on finer levels. Ties are decided by balance:
+ * PD evens out the stores' fill while the score stays equal, so probabilities follow the numbers of stores. Stores
+ * that lack the label come last, because only their finer labels separate them from the others.
+ *
+ * An instance caches by shape id, so it must serve the shapes of only one `Shapes`. Source: tikv/pd pkg/core/store.go
+ * DistinctScore, pkg/schedule/checker/replica_strategy.go.
  */
 export class Spreads {
   private readonly spreads = new Map<string, Spread>();
@@ -38,10 +41,7 @@ export class Spreads {
     return cached(this.spreads, `${split.id} ${copies}`, () => spread(split, copies, this));
   }
 
-  /**
-   * How the free domains are drawn; costly where they are unequal, so that it is made only where it is asked
-   * for.
-   */
+  /** Returns the weights for drawing the free domains. They are computed on demand, because unequal domains are costly. */
   lotsOf(split: Split, copies: number): Lots {
     return cached(this.lots, `${split.id} ${copies}`, () => {
       const { free, take, even } = this.of(split, copies);
@@ -49,13 +49,13 @@ export class Spreads {
     });
   }
 
-  /** PD's isolation score of that many copies in a domain. */
+  /** Returns PD's isolation score for `copies` copies in a domain. */
   score(shape: Shape, copies: number): number {
     if (shape.kind === 'pool' || copies <= 1) return 0;
     return cached(this.scores, `${shape.id} ${copies}`, () => this.scoreOf(shape, copies));
   }
 
-  /** No choice among unequal domains is involved anywhere below, so that what is worked out is exact. */
+  /** Returns true if no level below involves a choice among unequal domains, so that the results are exact. */
   isEven(shape: Shape, copies: number): boolean {
     return this.inside(
       this.evens,
@@ -67,8 +67,8 @@ export class Spreads {
   }
 
   /**
-   * Balance settles what every store holds: a choice among unequal domains stands alone, with stores inside
-   * that are all alike. Where such choices are nested, what one decides changes what the other should.
+   * Returns true if balance determines every store's load: each choice is among domains whose stores are all alike.
+   * If choices among unequal domains are nested, each choice affects the other, and the loads are unknown.
    */
   areLoadsKnown(shape: Shape, copies: number): boolean {
     return this.inside(
@@ -80,7 +80,7 @@ export class Spreads {
     );
   }
 
-  /** A property of a domain and of every domain inside, with the copies that it may have. */
+  /** Returns true if `here` holds for a domain, and `there` for each child domain with each number of copies it may have. */
   private inside(
     table: Map<string, boolean>,
     shape: Shape,
@@ -113,7 +113,7 @@ export class Spreads {
     let unnamedWorth = 0;
     split.groups.forEach((group, index) => {
       const count = fixed[index] ?? 0;
-      // What one more is worth is the same for every free domain, so that any choice scores alike.
+      // An extra copy adds the same score in every free domain, so any choice gives the same total.
       const more = free.some((other) => other.group === index) ? Math.min(left, group.count) : 0;
       left -= more;
       inside +=
@@ -130,7 +130,7 @@ export class Spreads {
   }
 }
 
-/** All stores are alike: domains of one shape on every level. */
+/** Returns true if all stores are alike, which means that the domains on each level have one shape. */
 export function isRegular(shape: Shape | undefined): boolean {
   if (shape === undefined || shape.kind === 'pool') return true;
   return shape.groups.length <= 1 && isRegular(shape.groups[0]?.shape);
@@ -145,7 +145,7 @@ function spread(split: Split, copies: number, spreads: Spreads): Spread {
   const indexes = [...split.groups.keys()];
   const isNamed = (index: number) => split.groups[index]?.unnamedWorth === undefined;
   const wanted = Math.min(copies, split.room);
-  // A single copy is as good without the label as with it; two are better off where labels tell them apart.
+  // A single copy does equally well on a store without the label. Two or more prefer stores that labels separate.
   if (wanted <= 1) return share(split, fixed, indexes, wanted, spreads);
   const named = indexes.filter(isNamed);
   const room = named.reduce((sum, index) => sum + roomOf(split.groups[index]), 0);
@@ -158,10 +158,7 @@ function roomOf(group: Group | undefined): number {
   return group === undefined ? 0 : group.count * group.shape.room;
 }
 
-/**
- * Shares copies among the groups `among`, round by round: no domain gets two more than another with room
- * left.
- */
+/** Distributes copies among the groups `among` in rounds, so that domains with room left differ by at most one copy. */
 function share(
   split: Split,
   fixed: number[],
@@ -185,7 +182,7 @@ function settled(fixed: readonly number[]): Spread {
   return { fixed, free: [], take: 0, even: true };
 }
 
-/** Fewer copies are left than domains: those where one more is worth most further down come first. */
+/** Places the last copies, which are fewer than the domains. Domains in which a copy adds most to the score come first. */
 function lastRound(
   split: Split,
   fixed: number[],

@@ -1,6 +1,6 @@
 /**
- * What the stores settle to where no formula says it exactly: a sample of Regions, placed and balanced by the engine of
- * PD's rules, and counted as those of a dump are.
+ * Builds a sample of Regions for clusters that no formula describes exactly. The placement engine places and balances
+ * the sample, which is then counted like the Regions of a dump.
  */
 
 import type { Config } from '../../../engines/placement/model/config';
@@ -13,42 +13,42 @@ import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampl
 import { Copysets } from './copysets';
 import { Gathered } from './gathered';
 
-/** Stores in the order of the model, as they were with nothing of the data on them. */
+/** The inputs of a sample. The stores are in the model's order and hold none of the data yet. */
 export interface SteadySpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
   readonly rules: readonly Rule[];
-  /** Stores that fail with whatever else does. */
+  /** The stores that count as failed in every failure. */
   readonly down: ReadonlySet<number>;
 }
 
 export interface Steady {
   readonly copysets: Copysets;
-  /** Regions of the sample. */
+  /** The number of Regions in the sample. */
   readonly count: number;
-  /** Voters of a Region on each store. */
+  /** The mean number of voters per Region on each store. */
   readonly voterShares: readonly number[];
-  /** The fewest voters that a Region has. */
+  /** The smallest number of voters that a Region has. */
   readonly fewest: number;
-  /** Regions that PD leaves where they are, though others are further apart. */
+  /** The fraction of Regions that PD leaves in place, although other Regions are better isolated. */
   readonly stuckShare: number;
 }
 
-/** One time in so many a share of a half is off by more than a hundredth: it takes some thousand Regions. */
+/** The minimum size of a sample. It takes thousands of Regions to estimate a fraction near 0.5 to within 0.01. */
 const regionsMin = 8192;
 const regionsMax = 24_576;
 const regionsPerStore = 32;
-/** Beyond so many stores a sample has too few Regions for each to say anything. */
+/** The maximum number of stores for a sample. With more, each store has too few Regions for a meaningful result. */
 export const sampledStoresMax = 2000;
 
-/** Regions counted between two yields. */
+/** The number of Regions that are counted between two yields. */
 const slice = 2048;
 
-/** The last few, by all that they depend on: a cluster is asked about again and again while it is edited. */
+/** A cache of recent samples, keyed by all their inputs. A cluster is judged repeatedly while it is edited. */
 const kept = new Map<string, Steady>();
-/** Regions of all that is kept: some tens of MiB. */
+/** The maximum number of Regions in the cache, which amounts to some tens of MiB. */
 const keptRegionsMax = 8 * regionsMin;
 
-/** Returns the sample for these stores, in steps of some milliseconds. */
+/** Returns the sample for these stores, yielding every few milliseconds. */
 export function* settling(spec: SteadySpec): Generator<void, Steady> {
   const key = keyOf(spec);
   const known = kept.get(key);
@@ -121,10 +121,10 @@ function* counted(
   };
 }
 
-/** Twice the standard deviation of a share that was counted over `failures` alike. */
+/** Returns twice the standard deviation of a fraction that was averaged over `failures` equivalent failures. */
 export function spreadOf({ count }: Steady, share: number, failures: number): number {
   if (share <= 0 || share >= 1) return 0;
-  // What many alike failures have in common of one Region counts once.
+  // Many equivalent failures hit the same Regions, so at most 1 / share of them count as independent.
   const independent = Math.max(1, Math.min(failures, 1 / share));
   return 2 * Math.sqrt((share * (1 - share)) / (count * independent));
 }
