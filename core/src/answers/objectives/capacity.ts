@@ -1,4 +1,4 @@
-/** The capacity judge's shortfalls as missed or unknown objectives. */
+/** Turns the shortfalls that the capacity model finds into missed or unknown objectives. */
 
 import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -27,13 +27,13 @@ const messages = {
   free: tr('{share} of the fullest disk stays free'),
 };
 
-/** Whether requests fail or the data does not fit. Any other shortfall only uses up the reserve. */
+/** Returns true if requests fail or the data does not fit. Any other shortfall only uses up the reserve. */
 export function isOverload(shortfall: Shortfall): boolean {
   const { use, resource, failure } = shortfall;
   return use > 1 && (isHardLimit(shortfall) || (resource === 'disk-space' && failure === undefined));
 }
 
-/** Missed by the first shortfall that is certain, unknown where all rest on a guess, undefined without any. */
+/** Returns a miss for the first certain shortfall, `unknown` if all rest on a guess, or undefined if there are none. */
 export function judgeShortfalls(
   cluster: Description,
   shortfalls: readonly Shortfall[],
@@ -52,14 +52,14 @@ export function judgeShortfalls(
   };
 }
 
-/** `objectives.headroom`: the disks keep that share free, and every other resource keeps its usual reserve. */
+/** Judges `objectives.headroom`: the disks keep that fraction free, and every other resource keeps its usual reserve. */
 export function judgeReserve(
   cluster: Description,
   { usages, shortfalls }: Capacity,
   month: number,
 ): Judgement {
   const isDisk = ({ resource }: Usage) => resource === 'disk-space';
-  // A slow restore misses an objective of its own.
+  // A slow restore is judged by its own objective.
   const lacking = shortfalls.filter((one) => needsNodes(one) && one.resource !== 'restore');
   const found = [shortfalls.filter(isDisk), lacking].flatMap(
     (own) => judgeShortfalls(cluster, own, month) ?? [],
@@ -75,7 +75,7 @@ export function judgeReserve(
   return { status: 'met', message: message(messages.free, { share }) };
 }
 
-/** The guess that a usage rests on, as an unknown objective. */
+/** Returns an `unknown` judgement if the usage rests on a guess, and otherwise undefined. */
 export function guessBehind(
   cluster: Description,
   { isAssumed, component, resource, mean, limit }: Usage,

@@ -1,4 +1,4 @@
-/** `objectives.survive`, `rpo` and `rto`: what the failure of any one domain does. */
+/** Judges `objectives.survive`, `rpo` and `rto` by the effect of the failure of any one domain. */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { message, tr } from '../../base/messages/message';
@@ -36,7 +36,7 @@ const messages = {
 
 const duration = (ms: number) => unhashed(printDuration(ms));
 
-/** `objectives.survive` today, as `survive --require` answers it. */
+/** Judges `objectives.survive` for today, with the same answer as `survive --require`. */
 export function judgeSurvival(
   { answer, why, likely, troubles: [worst] }: SafetyJudgement,
   level: string,
@@ -64,7 +64,7 @@ export function judgeSurvival(
   };
 }
 
-/** `objectives.rpo`: a write is on a majority of copies, so only the loss of a majority can take it. */
+/** Judges `objectives.rpo`. A write is on a majority of copies, so only the loss of a majority can lose it. */
 export function judgeWrites(safety: SafetyJudgement, level: string): Judgement {
   const worst = safety.troubles.find(({ kind }) => kind === 'quorum');
   if (worst?.isCertain)
@@ -80,7 +80,7 @@ export function judgeWrites(safety: SafetyJudgement, level: string): Judgement {
   return { status: 'met', message: message(messages.keeps) };
 }
 
-/** `objectives.rto`: the slowest recovery of applications, with one failure of each kind simulated. */
+/** Judges `objectives.rto` by the applications' slowest recovery, simulating one failure of each kind. */
 export function* judgingRecovery(
   cluster: Description,
   safety: SafetyJudgement,
@@ -102,7 +102,7 @@ export function* judgingRecovery(
   const { ms, failure } = worst;
   const args = { got: duration(ms), wanted: duration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
-  // Applications do not recover on time for certain where the rest is overloaded, or may be gone too.
+  // A timely recovery is uncertain if the remaining nodes are overloaded or may be lost too.
   if (safety.answer !== 'safe') {
     const open = { ...judgeSurvival(safety, level), failure };
     return open.likelyHolds ? { ...open, message: message(messages.likely, args) } : open;
@@ -110,7 +110,7 @@ export function* judgingRecovery(
   return { status: 'met', failure, message: message(messages.recovers, args) };
 }
 
-/** Misses `objectives.rto` without a simulation, where one election timeout and a client's retries take longer. */
+/** Returns a miss of `objectives.rto` without a simulation, if an election timeout plus a client's retries exceed it. */
 export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
   const electionMs = raftstore.baseTickMs * raftstore.electionTicks;
   const leastMs = electionMs + backOff.budgetMs;

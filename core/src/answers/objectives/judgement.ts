@@ -1,4 +1,4 @@
-/** What is known about one objective of a plan. */
+/** Defines the result of judging one objective of a plan. */
 
 import type { Message } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -8,20 +8,26 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 
 export interface Judgement {
   readonly status: 'met' | 'missed' | 'unknown';
-  /** One sentence without a mark or a full stop: where and by how much it is missed, or what is unknown. */
+  /**
+   * One sentence without a mark or a full stop. It says where and by how much the objective is missed, or what is
+   * unknown.
+   */
   readonly message: Message;
-  /** Of a miss. `capacity`: see `shortfall`. `quorum`: Regions lose theirs. `service`: PD or TiDB is gone. */
+  /**
+   * The cause of a miss. `capacity`: see `shortfall`. `quorum`: Regions lose their quorum. `service`: PD or TiDB is
+   * lost.
+   */
   readonly cause?: 'capacity' | 'quorum' | 'service' | 'time';
-  /** What would decide an unknown objective. */
+  /** The missing information that would decide an unknown objective. */
   readonly missing?: 'places' | 'hardware' | 'workload' | 'measurement';
-  /** Of an unknown objective that the zones by subnet decide: whether it is met with them. */
+  /** For an unknown objective that zones guessed from subnets would decide, true if it is met with those zones. */
   readonly likelyHolds?: boolean | undefined;
-  /** The failure that decides. */
+  /** The path of the failure that decides the objective. */
   readonly failure?: string | undefined;
   readonly shortfall?: Shortfall;
 }
 
-/** The verdict on one objective. */
+/** Returns the verdict on one objective. */
 export function judgedOutcome({ status, message }: Judgement, what: string): Unrendered<AnswerOutcome> {
   const found = status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
   return verdictOf([{ what: `objectives.${what}`, trouble: found }], [message]);

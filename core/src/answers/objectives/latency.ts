@@ -1,4 +1,4 @@
-/** The modelled latency against `objectives.p99`, in the same words for `size` and the lens. */
+/** Compares the modelled latency with `objectives.p99`. `size` and the lens share the wording. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
@@ -20,13 +20,13 @@ const messages = {
   unknown: tr('p99 is not known without workload.qps'),
 };
 
-/** What queries wait for. */
+/** The resources for which queries queue. */
 const queued: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
 
-/** Today's p99 in ms, and the use of the busiest CPU behind it. The use is undefined where the QPS is. */
+/** Returns today's p99 in ms and the use of the busiest CPU. The use is undefined if the QPS is unknown. */
 export function modelledLatency(cluster: Description): Record<'p99' | 'use', Interval | undefined> {
   const { subject } = cluster.demand;
-  // The textbook has no formula for latency.
+  // The `textbook` profile has no formula for latency, so the `physical` profile is used instead.
   const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
   const sheet = demand.sheet.with([['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)]]);
   return {
@@ -35,7 +35,7 @@ export function modelledLatency(cluster: Description): Record<'p99' | 'use', Int
   };
 }
 
-/** Met or missed only if the whole range of the model is. Undefined where the plan has no such objective. */
+/** Judges `objectives.p99`, or returns undefined without one. It is met or missed only if the model's whole range is. */
 export function judgeLatency(cluster: Description): Judgement | undefined {
   const { subject } = cluster.demand;
   const wanted = subject.plan?.objectives.p99?.value;

@@ -1,4 +1,4 @@
-/** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
+/** Decides whether a cluster meets the objectives of its plan. Every command, lens and finding uses this module. */
 
 import { message, tr } from '../../base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/plan';
@@ -16,11 +16,11 @@ import { judgeLatency } from './latency';
 import { judgeRestore } from './restore';
 
 export interface JudgeOptions {
-  /** By default those that the plan states. `survive` (one machine) and `headroom` can be asked of any plan. */
+  /** The objectives to judge; by default those in the plan. `survive` (one machine) and `headroom` work for any plan. */
   readonly only?: readonly JudgedObjective[];
   /**
-   * How much work to do; `simulation` by default. `capacity` tries no failure one by one. `formulas` and `sample` are the depths
-   * at which losses are judged. An objective that needs more work to decide is left out of the answer.
+   * How much work to do. The default is `simulation`. `capacity` judges no individual failure. `formulas` and
+   * `sample` are the depths at which losses are judged. An objective that needs more work is left out of the answer.
    */
   readonly depth?: 'capacity' | Depth | 'simulation';
 }
@@ -34,7 +34,7 @@ const messages = {
   nothing: tr('No failure has to be survived'),
 };
 
-/** Judges the objectives under the load of `month` (0 is today), in steps. Recovery time and latency are today's. */
+/** Judges the objectives under the load of `month` (0 is today). Recovery time and latency always use today's load. */
 export function* judgingObjectives(
   cluster: Description,
   month: number,

@@ -1,4 +1,4 @@
-/** The time of a restore against `objectives.restore`. */
+/** Compares the duration of a restore with `objectives.restore`. */
 
 import { slowestSsd } from '../../base/facts/hardware';
 import { unhashed } from '../../base/findings/fingerprint';
@@ -27,8 +27,8 @@ const messages = {
 };
 
 /**
- * By the middle figures for the data of `month`, as the counts of `size` are. The cause of a miss is `capacity` where more
- * stores would help, else `time`. Undefined where the plan has no such objective.
+ * Judges the restore by the middle estimates for the data of `month`, like the counts of `size`. The cause of a miss
+ * is `capacity` if more stores would help, and otherwise `time`. Returns undefined if the plan has no such objective.
  */
 export function judgeRestore(cluster: Description, month: number): Judgement | undefined {
   const { subject, growing } = cluster.demand;
@@ -40,7 +40,7 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
   if (sheet.value('restore_time_least') === undefined)
     return { status: 'unknown', missing: 'workload', message: message(messages.data) };
   const time = (seconds: number) => unhashed(printDuration(seconds * 1000));
-  // A store that cannot write never ends.
+  // The time is undefined if a store cannot write, in which case the restore never ends.
   const got = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
   const args = { got: time(got), wanted: time(goal), month };
   if (mid('restore_time_least') >= goal) {
