@@ -1,4 +1,4 @@
-/** The state that a simulation leaves, in the form that `breachesOf` judges. */
+/** Converts the end of a simulation into the `AfterLoss` state that `breachesOf` judges. */
 
 import type { Role } from '../../base/facts/roles';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -26,15 +26,15 @@ import { recoveryHeadline } from './recovery';
 type Played = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
 /**
- * Returns the state after a play. A single lasting loss gets the state that every other command gives it, because a sample of
- * Regions could put a disk on the other side of a limit. Any other script is judged by the worst that happened in it.
+ * Returns the state after a simulation. A single lasting loss uses the same state as every other command, because a
+ * sample of Regions could put a disk on the other side of a limit. Any other script is judged by its worst moment.
  */
 export function afterPlay(ending: Ending, played: Played): AfterLoss {
   const loss = oneLossOf(ending.script);
   return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstOf(ending, played);
 }
 
-/** Returns the failure of a script in which nothing happens but one lasting loss. */
+/** Returns the failure of a script that consists of one lasting loss, and otherwise undefined. */
 export function oneLossOf({ steps: [step, other], writing }: Script): Failure | undefined {
   return step?.kind === 'fail' && silences(step) && other === undefined && writing === undefined
     ? step
@@ -45,7 +45,7 @@ function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played):
   const { script, stage, last, failures } = ending;
   const cluster = script.start;
   const undecided = undecidedRoles(ending);
-  // After an unsafe recovery, what it has lost matters more than the outage that it has ended.
+  // After an unsafe recovery, the lost data matters more than the outage that the recovery ended.
   const worst = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
   const offline = worst?.what === 'quorums' ? worst.share : unavailable.at(-1)?.share || last.noQuorum;
   const [domain, ...others] = failures.flatMap(({ domains }) => domains);
@@ -93,8 +93,8 @@ function tiflashIn(cluster: Description, periods: readonly Period[]): AfterLoss[
 }
 
 /**
- * Returns the worst that these operations do to TiProxy, TiFlash and the load while they run. What was as bad before the play
- * is left out. Undefined without operations.
+ * Returns the worst effect of these operations on TiProxy, TiFlash and the load while they run. Problems that existed
+ * before the simulation are left out. Returns undefined without operations.
  */
 export function duringOperations(ending: Ending, operations: readonly Progress[]): AfterLoss | undefined {
   const { stage, cluster } = ending;
@@ -121,7 +121,10 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
   };
 }
 
-/** A component counts as gone if it is gone at the end, or caused the worst outage. Short gaps are left to `requests`. */
+/**
+ * Returns the service to judge. A component is lost if it is down at the end or caused the worst outage. The
+ * condition `requests` covers short gaps.
+ */
 function serviceOf({ stage, last }: Ending, outage: OutageResult['what'] | undefined): Service {
   const all = stage.periods.map(({ service }) => service);
   const worst = (
@@ -150,7 +153,7 @@ function serviceOf({ stage, last }: Ending, outage: OutageResult['what'] | undef
   return { ...last.service, pd, tidb, tidbUnknown, tiproxy, tiproxyUnknown };
 }
 
-/** Returns the components with nodes of unknown location, whose failure with the rest would change the answer. */
+/** Returns the roles with nodes of unknown location that would change the answer if those nodes had failed too. */
 export function undecidedRoles(ending: Ending): Role[] {
   const roles = ending.stage.periods.flatMap(({ service, domains }): Role[] => {
     const isUnplaced = (role: Role) => perhapsFailed(domains, role).length > 0;

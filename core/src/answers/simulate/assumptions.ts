@@ -1,4 +1,4 @@
-/** What a play assumes beyond the description of its cluster. */
+/** Lists what a simulation assumes beyond the description of its cluster. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, tr } from '../../base/messages/message';

@@ -1,4 +1,4 @@
-/** What was played, and the state that it ended in: all that an answer is made of. */
+/** Collects a finished simulation and its end state, from which the whole answer is built. */
 
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
@@ -18,19 +18,19 @@ export interface Ending extends SimulationRun {
   readonly script: Script;
   readonly layout: Layout;
 
-  /** With the settings and the states of the stores at the end. */
+  /** The cluster with the settings and the store states at the end. */
   readonly cluster: Description;
   readonly failures: readonly Failure[];
-  /** The scene in which least was served, and the last one. */
+  /** The period with the least service, and the last period. */
   readonly worst: Period;
   readonly last: Period;
-  /** When the last failure was over; undefined where one lasts, or there was none. */
+  /** The time at which the last failure ended. Undefined if a failure lasts, or if there was none. */
   readonly healsMs: number | undefined;
-  /** What keeps PD from making the missing copies. */
+  /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly Obstacle[];
-  /** What keeps PD from emptying the stores that an operation scales in. */
+  /** For each unfinished operation, the obstacles that keep PD from emptying the stores that it scales in. */
   readonly stuck: ReadonlyMap<Progress, readonly Obstacle[]>;
-  /** Share of the Regions that have come to have two copies on one machine. */
+  /** The fraction of Regions that ended up with two copies on one machine. */
   readonly together: number;
 }
 
@@ -72,12 +72,12 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
   };
 }
 
-/** What a step names, as people say it. */
+/** Returns the readable names of the parts that a step's selector refers to. */
 export function namesOf({ script }: Pick<Ending, 'script'>, selector: string): string[] {
   return partNames(selector, { among: script.cluster.nodes });
 }
 
-/** The Regions of the cluster, after all splits and merges. */
+/** Returns the number of Regions in the cluster after all splits and merges. */
 export function regionsAtEnd({ stage: { world } }: SimulationRun): number {
   return Math.round(world.totalWeight * world.weight);
 }

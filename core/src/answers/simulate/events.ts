@@ -1,4 +1,4 @@
-/** What happens when, in the order of time. The name and `what` of an event read as one sentence. */
+/** Builds the timeline of a simulation. An event's `name` and `what` read as one sentence. */
 
 import { groupBy } from '../../base/collections/maps';
 import {
@@ -39,7 +39,7 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   clock: tr('has a wrong clock'),
 };
 
-/** The words that English changes where an event is about several parts. */
+/** The English plural forms for an event that is about several parts. */
 const plurals: Readonly<Record<string, string>> = {
   fails: 'fail',
   loses: 'lose',
@@ -87,10 +87,10 @@ const messages = {
   applications: tr('Applications'),
 };
 
-/** Of many Regions; Chinese has no plural. */
+/** The subject of events about many Regions. Chinese has no plural. */
 const regionsName = tr('Regions');
 
-/** `served`: when applications notice nothing any more, if they do. */
+/** Returns the events in time order. `served` is when applications work normally again, or null if they never do. */
 export function timeline(
   ending: Ending,
   stores: readonly SimulatedStore[],
@@ -121,7 +121,7 @@ export function timeline(
       add(endsMs, messages.ends, operationName(progress), operation);
   }
   const { service } = ending.last;
-  // Where no file says whether PD or any TiDB is left, no recovery is promised.
+  // Promise no recovery if it is unknown whether PD or any TiDB is left.
   if (served !== null && served.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
     add(
       served.mid,
@@ -129,7 +129,7 @@ export function timeline(
       message(messages.applications),
     );
   }
-  // Where labels that nobody knows decide, no event is promised.
+  // Promise no repair events if the repair depends on unknown labels.
   if (ending.cluster.openIsolation.length === 0) repairEvents(ending, stores, add);
   return events.sort((a, b) => a.tMs - b.tMs);
 }

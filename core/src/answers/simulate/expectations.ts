@@ -1,4 +1,4 @@
-/** The `expect` of a scenario against what was played. */
+/** Checks the `expect` entries of a scenario against the simulation. */
 
 import {
   localized,
@@ -30,7 +30,7 @@ const messages = {
   unmet: tr('Expected {text}, but got {got}'),
 };
 
-/** What happened, by the metric of the expectation. */
+/** The message for what happened, by the metric of the expectation. */
 const happenings: Readonly<Record<string, Template>> = {
   downtime: tr('Downtime is up to {got}'),
   rto: tr('Regions are without a leader for {got}'),
@@ -49,7 +49,7 @@ const happenings: Readonly<Record<string, Template>> = {
   'writes.fullMs': tr('A disk is full after {got}'),
 };
 
-/** The same where the time never comes. */
+/** The message for an event that never happened, by the metric of the expectation. */
 const omissions: Readonly<Record<string, Template>> = {
   downtime: tr('The downtime does not end'),
   rto: tr('Regions stay without a leader'),
@@ -59,7 +59,7 @@ const omissions: Readonly<Record<string, Template>> = {
   'writes.fullMs': tr('No disk gets full'),
 };
 
-/** By the sign of `got - wanted`. */
+/** For each comparison, the signs of `got - wanted` that satisfy it. */
 const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
   '<': [-1],
   '<=': [-1, 0],
@@ -87,7 +87,8 @@ export function expectationResults(
   const { script } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
-    // `rto` in a plan is the application's downtime. Here it is not, so it is shown under another name.
+    // In a plan, `rto` is the application's downtime. Here it is the time without a leader, so it is shown by that
+    // name.
     const title =
       metric === 'rto'
         ? localized((language) => text.replace(metric, translate(messages.leaderless, language)))
@@ -107,7 +108,7 @@ export function expectationResults(
   });
 }
 
-/** What happened in place of the first expectation that is not met. `results`: one for each of the script. */
+/** Returns a headline for the first expectation that is not met. `results` has one entry for each expectation. */
 export function missedHeadline(
   { script }: Ending,
   results: readonly Unrendered<ExpectationResult>[],
@@ -123,7 +124,7 @@ export function missedHeadline(
   return message(messages.missed, { happened: message(template, { got }), text: wanted });
 }
 
-/** All values that the expectation must hold for. A share without a time is judged at its peak. */
+/** Returns all values for which the expectation must hold. A fraction without a time is judged at its peak. */
 function valuesOf(
   { stage, probes, horizonMs }: Ending,
   expectation: ScriptExpectation,

@@ -1,4 +1,4 @@
-/** A simulation in which nothing happens but the plan's growth answers how full the disks get, and when to add nodes. */
+/** Answers how full the disks get, and when to add nodes, for a simulation of only the plan's growth. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -28,7 +28,7 @@ const headlines = {
   },
 };
 
-/** Returns the limit of the curve of `size`. Undefined where the data does not grow, or where something else happens too. */
+/** Returns the limit on the curve of `size`. Undefined if the data does not grow, or if the script has other steps. */
 export const growthLimit = remembered((ending: Ending) => firstLimit(ending, placedUsages));
 
 function firstLimit(
@@ -49,18 +49,18 @@ function firstLimit(
   return toDecidingLimit(deciding, use, demand);
 }
 
-/** Whether nodes are missing before the simulation ends. */
+/** Returns true if the limit is reached before the simulation ends. */
 export function isReached(limit: Unrendered<DecidingLimit> | undefined, { horizonMs }: Ending): boolean {
   return limit !== undefined && limit.month !== null && limit.month * monthMs <= horizonMs;
 }
 
-/** The mark of a simulation's writes, with the fullest wording first. */
+/** The mark and the headlines for a simulation's writes, with the longest wording first. */
 export interface WritesHeadline {
   readonly status: OutcomeStatus;
   readonly headlines: readonly Message[];
 }
 
-/** How the fullest disk changes, and the month of the limit. */
+/** Returns a headline that says how the fullest disk changes, and in which month the limit is reached. */
 export function growthHeadline(
   limit: Unrendered<DecidingLimit>,
   series: readonly SeriesPoint[],

@@ -1,4 +1,4 @@
-/** The SQL that spreads the writes of a hot table. It is simulated before it is shown. */
+/** Proposes the SQL that spreads the writes of a hot table. The proposal is simulated before it is shown. */
 
 import { atLeast } from '../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -27,7 +27,7 @@ const messages = {
   takesMore: tr('{step} Simulated, the cluster then accepts {after} instead of {before}.'),
 };
 
-/** A change of a table, and the script in which it has been made. */
+/** A change to a table, and the script that simulates the changed table. */
 export interface Cure {
   readonly step: Message;
   readonly unless: Template;
@@ -38,7 +38,10 @@ export interface Cure {
 /** `ALTER TABLE … PARTITION BY` is generally available from this version on. Source: TiDB 7.5.0 release notes. */
 const repartitionsSince = 'v7.5.0';
 
-/** Undefined where no table is hot, or no statement would spread it. Source: TiDB documentation, troubleshoot-hot-spot-issues. */
+/**
+ * Returns a cure, or undefined if no table is hot or no statement would spread it. Source: TiDB documentation,
+ * troubleshoot-hot-spot-issues.
+ */
 export function cureOf({ stage, script }: Ending): Cure | undefined {
   const { part } = stage.writing?.writes.record.hot?.range ?? {};
   const { tables } = script.start.demand.subject.workload;
@@ -46,7 +49,7 @@ export function cureOf({ stage, script }: Ending): Cure | undefined {
   const { writing } = script;
   if (hot === undefined || writing === undefined || part?.isRows !== true) return undefined;
   const { table, name } = hot;
-  // The statement stands in double quotes, so that the shell fills in the column.
+  // The statement is in double quotes so that the shell expands the column. An unusual name must become a variable.
   const quoted = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : `\${TABLE}`;
   const cure = (
     kind: 'autoRandom' | 'shard' | 'partition' | 'split',
@@ -77,7 +80,7 @@ export function cureOf({ stage, script }: Ending): Cure | undefined {
   );
 }
 
-/** Just before the first write to the table. */
+/** Returns the steps with a split inserted just before the first write to the table. */
 function withSplit({ steps }: Script, table: string, regions: number): Script['steps'] {
   const first = Math.max(
     0,
@@ -97,7 +100,7 @@ function withSplit({ steps }: Script, table: string, regions: number): Script['s
   return steps.toSpliced(first, 0, split);
 }
 
-/** The step with its gain; nothing where the simulation with the cure is no better. */
+/** Returns the cure as a next step with its simulated gain, or an empty list if the cure brings no gain. */
 export function cureStep(cure: Cure, before: Ending, after: Ending): Unrendered<NextStep>[] {
   const [was, now] = [before, after].map(({ stage }) => stage.writing?.writes.record);
   if (was === undefined || now === undefined || now.accepted < 0.99 * was.accepted) return [];

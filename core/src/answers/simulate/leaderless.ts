@@ -1,4 +1,4 @@
-/** How many Regions were without a leader, for how long, and whether a rolling restart took their quorum. */
+/** Computes how many Regions had no leader and for how long, and whether a rolling restart broke their quorum. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -19,18 +19,18 @@ const messages = {
   ),
 };
 
-/** The share of the Regions without a quorum or a leader. Elections under way at the end are followed to theirs. */
+/** Returns the fraction of Regions without a quorum or a leader over time, up to the end of the last election. */
 export function unavailableOf({ stage }: SimulationRun): SharePoint[] {
   return shareCurve([[...stage.gaps.all, ...stage.gaps.corrections]]);
 }
 
-/** The length in ms that `share` of the gaps stay within; 0 without gaps. */
+/** Returns the `share` quantile of the gaps' lengths in ms, or 0 without gaps. */
 export function gapMs(gaps: readonly Gap[], share: number): number {
   const lengths = new Float64Array(gaps.map(({ fromMs, toMs }) => Math.round(toMs - fromMs))).sort();
   return lengths[Math.min(lengths.length - 1, Math.floor(share * lengths.length))] ?? 0;
 }
 
-/** Of the Regions that lost their leader and kept their quorum. */
+/** Returns the gaps of the Regions that lost their leader and kept their quorum. */
 export function electionsOf({ stage }: SimulationRun): Gap[] {
   return stage.gaps.all.filter(({ isElection, toMs }) => isElection && Number.isFinite(toMs));
 }
@@ -44,7 +44,7 @@ function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
   return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));
 }
 
-/** The periods in which more Regions have no quorum than just before the restart of a store, or just after it. */
+/** Returns the periods in which more Regions lack a quorum than just before or just after the restart of a store. */
 function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
   if (periods.every(({ noQuorum }) => noQuorum === 0)) return [];
   return faults.all.flatMap((fault) => {
@@ -59,7 +59,7 @@ function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
   });
 }
 
-/** Names the restart as the cause of an outage; nothing where it is none. */
+/** Returns a message that names a restart as the cause of an outage, or undefined if no restart caused one. */
 export function restartCause(stage: Stage): Message | undefined {
   const [worst] = periodsHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
   if (worst === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** Simulates a failure with the zones that the subnets suggest. The figures follow the guess, and the marks never do. */
+/** Simulates a failure with the zones that the subnets suggest. The guess changes the figures, but never the marks. */
 
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -16,7 +16,7 @@ const guessed = tr('This simulation takes the zones by subnet.');
 
 type Simulation = Unrendered<SimulateResult>;
 
-/** Returns the script in which guessed machines fail and return with their zones. Undefined where no failure involves one. */
+/** Returns a script in which guessed machines fail and return with their zones. Undefined if no failure involves any. */
 export function likelyScript(script: Script): Script | undefined {
   if (!script.steps.some((step) => step.kind === 'fail' && step.likely)) return undefined;
   const steps = script.steps.map((step): Step => {
@@ -31,7 +31,7 @@ export function likelyScript(script: Script): Script | undefined {
   return { ...script, steps };
 }
 
-/** Returns the `likely` result with the marks, the exit code and the advice of the `known` one, which rests on no guess. */
+/** Returns the `likely` result with the marks, exit code and advice of the `known` result, which rests on no guess. */
 export function withKnownMarks(likely: Simulation, known: Simulation, script: Script): Simulation {
   const goals = ({ expect, verdict }: Simulation) => [...expect, ...verdict.objectives].map(({ ok }) => ok);
   const { expect, verdict } = goals(likely).join() === goals(known).join() ? likely : known;
@@ -50,7 +50,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
   };
 }
 
-/** `isWorded`: the known outcome has the likely answer as its headline already, as every command has for a single loss. */
+/** Merges both outcomes. `isWorded` is true if `known` already has the likely answer as its headline, as for one loss. */
 function outcomeOf(
   likely: Unrendered<AnswerOutcome>,
   known: Unrendered<AnswerOutcome>,

@@ -1,4 +1,4 @@
-/** What the nodes that are left have to carry, at the worst moment of a play. */
+/** Computes the load on the remaining nodes at the worst moment of a simulation. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -22,7 +22,7 @@ const messages = {
   over: tr('{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.'),
 };
 
-/** One entry for each resource of a component whose load is known. */
+/** Returns one entry for each resource of a component whose load is known. */
 export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
   const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
     scope,
@@ -34,17 +34,17 @@ export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage
   return distinct([...work(ending, periods), ...overfull, ...diskSpace(ending)]);
 }
 
-/** The same without the space on the disks, which takes longest to work out. */
+/** Returns the load without disk space, which takes longest to compute. */
 export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
   return distinct(work(ending, periods));
 }
 
-/** The components on one machine name it alike. */
+/** Removes duplicate entries. Components that share a machine report it under the same name. */
 function distinct(all: readonly LoadResult[]): LoadResult[] {
   return [...groupBy(all, ({ scope, resource }) => `${scope} ${resource}`).values()].map(([first]) => first);
 }
 
-/** One entry for each component, and one for its busiest part where that gets busy before the rest. */
+/** Returns one entry for each component's resource, and another for its busiest part if that is busier than the whole. */
 function work({ script: { start, cluster }, last }: Ending, periods: readonly Period[]): LoadResult[] {
   const usual = usualLoad(start).filter(isHardLimit);
   if (usual.length === 0) return [];
@@ -53,7 +53,7 @@ function work({ script: { start, cluster }, last }: Ending, periods: readonly Pe
   const points = periods.map(({ tMs, members, serving }, at) => {
     const up = new Set(serving);
     for (const node of serving) awaySince.delete(node);
-    // PD rebuilds nothing of a store that is back before it is marked Down.
+    // PD rebuilds no copies of a store that is back before it is marked Down.
     const untilMs = periods[at + 1]?.tMs ?? tMs;
     const away = members.filter(
       (node) =>
@@ -86,10 +86,10 @@ function work({ script: { start, cluster }, last }: Ending, periods: readonly Pe
   });
 }
 
-/** A disk that is less than this share fuller than all together differs by chance. */
+/** The margin, as a fraction of a disk, by which one disk may be fuller than the average by chance. */
 const fullerBy = 0.02;
 
-/** Of the stores that serve at each moment together, and of the fullest disk where that stands out. */
+/** Returns the peak fill of all serving stores together, and of the fullest disk if that is clearly higher. */
 function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadResult[] {
   if (cluster.data.isAssumed) return [];
   const places = new Map(cluster.stores.map((store, place) => [store, place]));
@@ -98,7 +98,7 @@ function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadRes
     usedBytes,
     serving: stage.periods.findLast((period) => period.tMs <= tMs)?.serving ?? [],
   }));
-  // A disk that the scenario fills is the failure, not its effect.
+  // A disk that the scenario fills is the failure itself, not an effect, so it is left out.
   const filled = new Set(
     nodesIn(failures.flatMap(({ how, domains }) => (how.kind === 'fullDisk' ? domains : []))),
   );
@@ -153,7 +153,7 @@ function peakOf(
   return [{ scope, resource, before, ...worst }];
 }
 
-/** A sentence for each resource that gets busy or overloaded. */
+/** Returns a sentence for each resource that becomes busy or overloaded. */
 export function loadMessages(load: readonly LoadResult[]): Message[] {
   return load
     .filter(({ peak }) => peak > busyShare)

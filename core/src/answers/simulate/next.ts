@@ -1,4 +1,4 @@
-/** What to do in the state that a play ends in. */
+/** Builds the next steps for the state in which a simulation ends. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -20,12 +20,12 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
   const { cluster, script, last, obstacles, stuck } = ending;
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const blocked = [...obstacles, ...[...stuck.values()].flat()];
-  // The advice tells stores that fail in the play from those that a dump shows down.
+  // The advice distinguishes stores that fail in the simulation from stores that a dump shows as down.
   const stores = cluster.stores.map((one, place) =>
     one.state === 'Down' || one.state === 'Disconnected' ? (script.cluster.stores[place] ?? one) : one,
   );
   const low = lowOnSpace(ending);
-  // With all stores up, the plan's growth is a matter of sizing, and no incident.
+  // With all stores up, the plan's growth is a sizing question and not an incident.
   const isGrowth = low.length > 0 && script.writing?.isPlanned === true && last.domains.length === 0;
   const steps = stepsFrom({
     cluster: { ...cluster, stores },
@@ -35,7 +35,7 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     })),
     service: last.service,
     noQuorum: last.noQuorum,
-    // The judge knows where the copies are only before PD has moved any between two failures.
+    // The judge's placement is valid only for one failure, because PD may move copies between two failures.
     canStayDown:
       last.noQuorum > 0 && script.steps.length === 1 ? canStayDown(script.start, last.domains) : [],
     lost: last.lost,
@@ -67,7 +67,7 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
   });
 }
 
-/** The stores that the writes bring past the low-space line, or to their reserve. */
+/** Returns the stores that the writes push past `low-space-ratio` or into their reserve. */
 function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
   if (writing === undefined || writing.writes.record.offered === 0) return [];
   return cluster.stores.flatMap(({ node }, place) =>
@@ -83,7 +83,7 @@ function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
   };
 }
 
-/** Where all is back by itself, only the time without a quorum and the copies that PD made could have been spared. */
+/** Returns what planning could have avoided, if all failures have ended: the lost quorums and the copies that PD made. */
 function hindsightOf({ cluster, stage, worst, healsMs }: Ending): Pick<Trouble, 'away' | 'together'> {
   if (healsMs === undefined) return {};
   const stores = nodesIn(worst.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));

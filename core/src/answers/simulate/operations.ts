@@ -1,4 +1,4 @@
-/** How long each operation took, what held it up, and why it did not end. */
+/** Reports how long each operation took, what limited its speed, and why it did not end. */
 
 import {
   localized,
@@ -80,7 +80,7 @@ const limits: Readonly<Record<Limit['name'], Template>> = {
   'region-schedule-limit': operators,
 };
 
-/** The setting that decides how fast copies move, with its value. */
+/** Returns a message with the setting that limits how fast copies move, and its value. */
 export function limitMessage({ name, value, stores }: Limit): Message {
   return message(limits[name], {
     name,
@@ -89,7 +89,7 @@ export function limitMessage({ name, value, stores }: Limit): Message {
   });
 }
 
-/** Returns a limit for use outside a sentence. Its translation may begin with a space, to set it off from the word before. */
+/** Returns a limit for use outside a sentence. It trims the leading space that a translation may have. */
 export function standingAlone(limit: Message): Message {
   return localized((language) => render(limit, language).trim());
 }
@@ -117,7 +117,7 @@ export function operationResults(ending: Ending): Unrendered<OperationResult>[] 
   });
 }
 
-/** Times count from the first event. A changed setting is told only where nothing else happens. */
+/** Returns sentences on the operations, timed from the first event. An instant setting is reported only if it is alone. */
 export function operationMessages(ending: Ending): Message[] {
   const { stage, script } = ending;
   const isAllSettings = script.steps.every((step) => step.kind === 'do' && step.what === 'set');
@@ -132,7 +132,7 @@ export function operationMessages(ending: Ending): Message[] {
         }),
       ];
     }
-    // The sentences on writes say what came of these.
+    // The sentences on writes already report these operations.
     if (operation.data !== undefined && operation.what !== 'split') return [];
     if (endsMs === startsMs)
       return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
@@ -151,7 +151,7 @@ export function operationMessages(ending: Ending): Message[] {
   });
 }
 
-/** What decides how long an operation takes; nothing where it takes no time. */
+/** Returns what determines the duration of an operation, or undefined if the operation takes no time. */
 export function bottleneckOf(
   { stage, cluster }: Ending,
   { operation, moves, leaders, limit = stage.pd.pace.limitOf(moves) }: Progress,

@@ -1,4 +1,4 @@
-/** The worst outage that lasts: how much data is offline, for how long, and which parts cause it. */
+/** Finds the worst lasting outage: how much data is offline, for how long, and which parts cause it. */
 
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -76,15 +76,18 @@ const fractions: readonly (readonly [share: number, name: Template])[] = [
 
 const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
-/** Processes start and requests are tried again within this time after the cause is over. */
+/** The time after the end of the cause within which processes start and requests are retried. */
 const returnMostMs = 3 * 60_000;
 
-/** A stretch of time with one cause and one share, and the period with which it ends. */
+/** A span of time with one cause and one offline fraction, together with its last period. */
 interface Stretch extends Omit<OutageResult, 'sentence'> {
   readonly period: Period;
 }
 
-/** `unavailable`: the share without a quorum over time. Its end also has the shares that are too small for the sample. */
+/**
+ * Returns the worst lasting outage. `unavailable` is the fraction without a quorum over time. Its last point also
+ * includes fractions that are too small for the sample.
+ */
 export function outageOf(
   ending: Ending,
   unavailable: readonly SharePoint[],
@@ -95,7 +98,7 @@ export function outageOf(
   return { ...outage, sentence: paragraph(causeOf(ending, worst)) };
 }
 
-/** Its duration is the downtime that applications see, where the outage is all of that. */
+/** Returns an outage's headline. If the outage explains all of the applications' downtime, it states that downtime. */
 export function outageHeadline(
   { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
   longestMs: ClientResult['longestMs'],
@@ -108,7 +111,7 @@ export function outageHeadline(
   });
 }
 
-/** By the id of a store: the share of its Regions that are without a quorum at the end. */
+/** Returns, by store id, the fraction of the store's Regions that have no quorum at the end. */
 export function offlineByStore({ stage: { world }, last }: Ending): Map<number, number> {
   const weights = (regions: readonly Region[]) => {
     const sums = new Map<number, number>();
@@ -120,7 +123,7 @@ export function offlineByStore({ stage: { world }, last }: Ending): Map<number, 
   return new Map([...weights(last.offline)].map(([id, weight]) => [id, weight / (all.get(id) || 1)]));
 }
 
-/** A fraction has its word only where both are printed as the same percentage. */
+/** Prints a fraction, using a word such as "Half" only if both print as the same percentage. */
 function shareName(share: number): Message {
   const printed = printShare(share);
   const [, name] = fractions.find(([fraction]) => printShare(fraction).text === printed.text) ?? [];
@@ -152,7 +155,7 @@ interface Part {
   readonly nodes: readonly Node[];
 }
 
-/** What has failed, and by its address what was down before or restarts. A part within another is left out. */
+/** Returns the failed domains, and the single nodes that were already down or restart. Nested parts are left out. */
 function partsDown({ script }: Ending, { domains, members, serving }: Period): Part[] {
   const others = members.filter((node) => !serving.includes(node));
   const all = [
@@ -162,7 +165,7 @@ function partsDown({ script }: Ending, { domains, members, serving }: Period): P
   const covers = (outer: Part, inner: Part) => inner.nodes.every((node) => outer.nodes.includes(node));
   const isWithin = (part: Part, at: number) =>
     all.some((other, otherAt) => covers(other, part) && (otherAt < at || !covers(part, other)));
-  // The far side of a partition has no name.
+  // The far side of a partition has no name, so it is left out.
   return all.filter((part, at) => !isWithin(part, at) && part.name !== '');
 }
 
@@ -199,7 +202,7 @@ function quorumCause(
     .map((part) => ({ ...part, stores: storesOf(part) }))
     .filter(({ stores }) => [...stores].some((id) => holders.has(id)));
   const gone = new Set(parts.flatMap(({ stores }) => [...stores]));
-  // Cut lines take quorums too, and then nothing has to start.
+  // A cut network link breaks quorums too, and then no node has to start again.
   if (parts.length === 0 || offline.some((region) => hasMajority(region, (id) => !gone.has(id))))
     return [message(messages.noQuorum), ...noCopy];
   const counts = voters.map((ids) => ({ all: ids.length, down: ids.filter((id) => gone.has(id)).length }));

@@ -1,4 +1,4 @@
-/** The conditions of `simulate`'s verdict. */
+/** Builds the conditions of the verdict of `simulate`. */
 
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -73,7 +73,7 @@ const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'
 export type Simulated = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
 export type Objectives = Unrendered<SimulateVerdict>['objectives'];
 
-/** The verdict on a simulation. Of equally bad conditions, the first makes the headline. */
+/** Returns the verdict on a simulation. Among equally bad conditions, the first provides the headline. */
 export function simulateOutcome(
   ending: Ending,
   result: Simulated,
@@ -107,8 +107,8 @@ export function simulateOutcome(
 }
 
 /**
- * Returns the verdict on domains that go down for good, as far as the judge knows it without a simulation: all but the times.
- * Undefined where the failures of the cluster cannot be worked out.
+ * Returns the verdict on a permanent loss of `domains` without a simulation, so it has no times. Returns undefined if
+ * the cluster's failures cannot be computed.
  */
 export function lossOutcome(
   cluster: Description,
@@ -128,13 +128,13 @@ export function lossOutcome(
   return withOutageFirst({ outcome }, cluster).outcome;
 }
 
-/** Of several outages, lets that of this condition make the headline. */
+/** Returns a function that raises the weight of the condition `what`, so that it provides the headline among outages. */
 function leading(what: string | undefined): (check: Check) => Check {
   return (check) =>
     check.trouble && check.what === what ? { ...check, trouble: { ...check.trouble, weight: 1 } } : check;
 }
 
-/** Returns the condition `writes`. Refused writes make the headline, unless an outage is their cause. */
+/** Returns the condition `writes`. Refused writes provide the headline, unless an outage causes them. */
 function writeCheck(
   { script, last }: Ending,
   { unavailable }: Simulated,
@@ -157,7 +157,7 @@ function operationCheck(ending: Ending, { operations }: Simulated): Check {
     : check;
 }
 
-/** Returns how long applications wait, with the figures that the summary has as the downtime. */
+/** Returns a headline on how long applications wait, with the same downtime figures as the summary. */
 function returnHeadline(result: Simulated): Message {
   const { recoveredMs, longestMs } = result.client;
   if (recoveredMs?.high === 0) return message(messages.unnoticed);
@@ -166,7 +166,7 @@ function returnHeadline(result: Simulated): Message {
   return message(usual.text === time.text ? messages.recovers : messages.usually, { usual, time });
 }
 
-/** Returns the headlines of a breach that failed or is unknown, with what only the simulation knows of it. */
+/** Returns the headlines of a breach that failed or is unknown, with the details that only the simulation has. */
 function headlinesOf(
   breach: Breach,
   after: AfterLoss,
@@ -185,7 +185,7 @@ function headlinesOf(
   return lossHeadlines(breach, after, good, undecidedRoles(ending));
 }
 
-/** Returns the headlines of such a breach that lasts. `unplaced` are the roles with nodes of unknown location. */
+/** Returns the headlines of a lasting breach. `unplaced` are the roles with nodes of unknown location. */
 function lossHeadlines(
   { what, status, cause, amount }: Breach,
   { quorums }: AfterLoss,
@@ -213,7 +213,7 @@ function lossHeadlines(
   return [outageHeadline({ what, share, fromMs: 0, toMs: null }, null)];
 }
 
-/** Requests succeed again, without anybody having to act. */
+/** Returns the condition that requests succeed again without manual action. */
 function requestCheck(
   ending: Ending,
   { client, healsMs, unavailable }: Simulated,
@@ -222,7 +222,7 @@ function requestCheck(
   const { last } = ending;
   const { recoveredMs, errors } = client;
   const isOpen = losses.some(({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown');
-  // The simulation had to put the copies somewhere. Labels that were not seen may prevent its outage.
+  // The simulation had to choose a placement. Unknown labels may prevent the outage that it shows.
   const isExplained =
     isOpen && (unavailable.at(-1)?.share || last.noQuorum) > 0 && !stopsService(last.service);
   if (recoveredMs === null && !isExplained) {
@@ -238,7 +238,7 @@ function requestCheck(
   };
 }
 
-/** Returns the good headline that names the parts, where they go down together and nothing else happens. */
+/** Returns the "Survives the loss of …" headline, if the named parts fail together and nothing else happens. */
 function lossOf({ script, failures: [failure, other] }: Ending): Message[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
   return isLoss && script.file === undefined && other === undefined

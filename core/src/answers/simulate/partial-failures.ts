@@ -1,4 +1,4 @@
-/** Sentences on failures that leave the nodes running: cut lines, slow and full disks, clocks. */
+/** Words the failures that leave the nodes running: cut network links, slow or full disks, and wrong clocks. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';

@@ -1,4 +1,4 @@
-/** What an unsafe recovery did, and what it cost. */
+/** Reports what an unsafe recovery did and what data it may have lost. */
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -64,7 +64,7 @@ const messages = {
   needlessHeadline: tr('No Region needed the unsafe recovery'),
 };
 
-/** Of all recoveries that have finished; undefined where none has. Shares of the Regions, 0..1. */
+/** Returns the fractions of Regions, 0..1, that finished recoveries forced or emptied. Undefined if none has finished. */
 export function recoveredOf({
   stage,
   operations,
@@ -94,7 +94,7 @@ export function recoveryMessages(ending: Ending): Message[] {
   ];
 }
 
-/** A simulation with a finished recovery is never simply fine. */
+/** Returns the headline for a finished recovery, which is always at least a warning. Undefined if there is none. */
 export function recoveryHeadline(ending: Ending): Message | undefined {
   const recovered = recoveredOf(ending);
   if (recovered === undefined) return undefined;
@@ -104,7 +104,7 @@ export function recoveryHeadline(ending: Ending): Message | undefined {
   return message(wasInSync(ending) ? messages.inSyncHeadline : messages.forcedHeadline);
 }
 
-/** For the timeline; the subject is PD. */
+/** Returns the stages of the recoveries as timeline events whose subject is PD. */
 export function recoveryEvents({
   stage,
 }: Ending): { readonly tMs: number; readonly what: Template; readonly step: Step }[] {

@@ -1,4 +1,4 @@
-/** What PD rebuilt, how long it took, and how that changes with the amount of data. */
+/** Reports what PD rebuilt, how long that took, and how the time depends on the amount of data. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Description } from '../../model/description/describe';
@@ -6,7 +6,7 @@ import type { RepairResult } from '../../model/results/results';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
 import type { Ending } from './ending';
 
-/** What PD has rebuilt; without an end where the time was up, or PD lost its majority, while it was at it. */
+/** Returns the repair so far. It has no end if the simulation stopped, or PD lost its majority, during the repair. */
 export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   const repair = stage.ledger.outcome();
   const isStopped = (isCutShort && !stage.pd.patrol.isIdle) || !stage.pd.hasMajority;
@@ -14,11 +14,11 @@ export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   return isUnfinished ? { ...repair, endsMs: undefined } : repair;
 }
 
-/** `roomUpTo`: how full disks may be for all copies to find room, where the amount of data is assumed. */
+/** Returns the repair's result. If the data size is assumed, `roomUpTo` is the highest fill at which all copies fit. */
 export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairResult | null {
   const { cluster, obstacles, worst, last, healsMs, together } = ending;
   const repair = repairSoFar(ending);
-  // While a failure lasts, null means that PD is still without its majority.
+  // While a failure lasts, a null result means that PD still has no majority.
   const { service } = healsMs === undefined ? last : worst;
   if (service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
@@ -38,7 +38,7 @@ export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairRe
 
 type Range = NonNullable<RepairResult['range']>;
 
-/** Where an isolation level depends on labels that nobody knows, PD may as well rebuild nothing. */
+/** Returns the range of an uncertain repair. If an isolation level depends on unknown labels, PD may rebuild nothing. */
 function rangePart(
   { data, openIsolation }: Description,
   repair: Repair,
@@ -54,7 +54,7 @@ function rangePart(
   return { range: { endsMs: { ...range.endsMs, high: null }, bytes: { ...range.bytes, low: 0 } } };
 }
 
-/** Regions keep their size, so that PD takes longer as there are more of them. */
+/** Scales the repair to the range of assumed fills. Regions keep their size, so more data takes proportionally longer. */
 function rangeOf({ startsMs, endsMs, bytes }: Repair, roomUpTo = 1): Range {
   const endAt = (fill: number) => {
     if (startsMs === undefined || endsMs === undefined || fill > roomUpTo) return null;

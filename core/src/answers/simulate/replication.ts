@@ -1,4 +1,4 @@
-/** The states of DR auto-sync, and what the loss of the primary site costs in each. */
+/** Reports the states of DR auto-sync, and what the loss of the primary site would cost in each state. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -30,7 +30,7 @@ function lossOf({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
   return message(messages.since, { since: printDuration(unsyncedSinceMs) });
 }
 
-/** Where the primary site is still down at the end. A DR store that is down then takes its voters along. */
+/** Returns the exposure if the primary site is still down at the end. A DR store that is down then loses its voters too. */
 function primaryLossOf({ stage: { replication, world, faults }, cluster }: Ending): Exposure | undefined {
   const loss = replication?.primaryLoss;
   const isDrHurt = cluster.stores.some(
@@ -40,7 +40,7 @@ function primaryLossOf({ stage: { replication, world, faults }, cluster }: Endin
   return loss && { ...loss, lacksDrVoters: loss.lacksDrVoters || isDrHurt };
 }
 
-/** Undefined without DR auto-sync. */
+/** Returns the result for DR auto-sync, or undefined if the cluster does not use it. */
 export function drAutoSyncOf(ending: Ending): Unrendered<DrAutoSyncResult> | undefined {
   const momentOf = (exposure: Exposure): Unrendered<DrMoment> => ({
     tMs: exposure.tMs,
@@ -54,7 +54,7 @@ export function drAutoSyncOf(ending: Ending): Unrendered<DrAutoSyncResult> | und
   return states && { states, primaryLost: lost === undefined ? null : momentOf(lost) };
 }
 
-/** For the timeline; the subject is DR auto-sync. */
+/** Returns the state changes as timeline events whose subject is DR auto-sync. */
 export function replicationEvents(ending: Ending): { readonly tMs: number; readonly what: Message }[] {
   const lostMs = primaryLossOf(ending)?.tMs ?? Number.POSITIVE_INFINITY;
   return (ending.stage.replication?.states.slice(1) ?? []).map((exposure) => ({
@@ -80,7 +80,7 @@ export function replicationMessages(ending: Ending): Message[] {
   return states.length === 1 ? waits : [...waits, message(messages.back, { time })];
 }
 
-/** Of the first time that writes wait. */
+/** Returns a message on the first period in which writes wait, if there is one. */
 function waitMessages({ stage: { periods } }: Ending, states: readonly Exposure[]): Message[] {
   const at = periods.findIndex(({ unsynced }) => unsynced > 0);
   const first = periods[at];

@@ -1,4 +1,4 @@
-/** The end of a play as the JSON of `simulate`. */
+/** Builds the JSON result of `simulate` from the end of a simulation. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -66,7 +66,7 @@ export function resultOf(
   const written = writtenOf(ending);
   const expect = expectationResults(ending, unavailable, written);
   const load = loadOf(ending);
-  // What is not known is no outage: the sentence names it.
+  // An unknown state does not count as an outage. The verdict's sentence mentions it instead.
   const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
   const ok =
     isServed &&
@@ -151,7 +151,7 @@ function idsOf(nodes: readonly Node[]): string[] {
 
 const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 
-/** In the order of their places; Compute Nodes, which hold no Regions, come last. */
+/** Returns the stores in the simulator's order. Compute Nodes, which hold no Regions, come last. */
 function storesOf(ending: Ending): SimulatedStore[] {
   const { script, cluster, stage, last } = ending;
   const { world, ledger } = stage;

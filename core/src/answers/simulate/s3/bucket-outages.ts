@@ -1,22 +1,25 @@
-/** What the Write Nodes gather during the outages of S3 in a simulation, and when they have caught up. */
+/** Computes the backlog that the Write Nodes build up during simulated S3 outages, and when they have caught up. */
 
 import type { Interval } from '../../../base/units/quantity';
 import { byEnd } from '../../../model/sizing/intervals';
 import type { BucketOutage } from '../../../simulator/simulation/faults';
 import type { Backlog } from '../../judge/without-bucket';
 
-/** Times are in ms from the first event. */
+/** The backlog of the Write Nodes. Times are in ms from the first event. */
 export interface Gathered {
   readonly backlogBytes: Interval | null;
   readonly fullMs: Interval | null;
-  /** The Write Nodes serve queries again after the last outage. */
+  /** The time at which the Write Nodes serve queries again after the last outage. */
   readonly caughtUpMs: Interval | null;
 }
 
-/** A Write Node may have crashed meanwhile. In pingcap/tiflash#10463 one was back by itself after 8 minutes. */
+/** The restart time of a Write Node that may have crashed. In pingcap/tiflash#10463 a node was back after 8 minutes. */
 const restartMs: Interval = { low: 0, mid: 0, high: 8 * 60_000 };
 
-/** `untilMs`: the end that the user gave the simulation. Without one, an outage that does not end goes on until the disk is full. */
+/**
+ * Returns the backlog. `untilMs` is the end that the user set. Without it, an endless outage lasts until the disk is
+ * full.
+ */
 export function gatheredIn(
   outages: readonly BucketOutage[],
   { bytesPerSecond, roomBytes = Number.POSITIVE_INFINITY, fillsInMs, catchUp }: Backlog,
@@ -33,7 +36,7 @@ export function gatheredIn(
   const filling =
     fillsInMs && spans.find(({ sinceMs, toMs }) => toMs === undefined || sinceMs + fillsInMs.mid <= toMs);
   const { sinceMs, toMs } = last;
-  // At best a node has merged its rows before a query needs them.
+  // In the best case a node has merged its rows before a query needs them.
   const behindMs = (end: keyof Interval, awayMs: number) => (end === 'low' ? 0 : awayMs * ratioAt(end));
   return {
     backlogBytes: backlog && Number.isFinite(backlog.mid) ? backlog : null,
@@ -45,7 +48,7 @@ export function gatheredIn(
   };
 }
 
-/** Returns the outages, each begun earlier by what the Write Nodes still lack from the one before. */
+/** Returns the outages, each with its start moved earlier by the backlog that remains from the previous outage. */
 function withLag(outages: readonly BucketOutage[], ratio: number) {
   const spans: { readonly sinceMs: number; readonly toMs: number | undefined }[] = [];
   for (const { fromMs, toMs } of outages) {
