@@ -34,10 +34,7 @@ export const duplicateLevel: Rule = {
   },
 };
 
-/**
- * Takes the item out of its list, with the comma or the line that it has; not where a comment stands
- * between.
- */
+/** Returns a fix that removes a list item with its comma or line. There is none if that would remove a comment. */
 function withoutItem(items: readonly YamlNode[], index: number): Fix[] {
   const [before, item] = [items[index - 1], items[index]];
   if (before === undefined || item === undefined || before.block !== item.block) return [];

@@ -26,7 +26,7 @@ interface Labelled {
   readonly label: Label;
 }
 
-/** One store of each machine, grouped by the whole path; only groups of several machines. */
+/** Returns groups of different machines that have the same labels down to `level`, with one store for each machine. */
 function samePath(stores: readonly Located[], level: number): readonly (readonly Labelled[])[] {
   const shared = domainsOf(stores, level).filter(({ stores: here }) => here.length > 1);
   if (shared.length === 0) return [];
@@ -52,7 +52,7 @@ function* violation(finest: Level, machines: readonly Labelled[]): Generator<Vio
   const [first, second, ...rest] = machines;
   if (first === undefined || second === undefined) return;
   const address = ({ store }: Labelled) => store.host?.value ?? store.id;
-  // One label in `server_configs` gives all stores the same place: that is where to look.
+  // The label may be one shared entry in `server_configs`. Do not list that place again as a related place.
   const at = second.label.valueAt;
   const elsewhere = [first, ...rest].filter(({ label }) => label.valueAt !== at);
   yield {

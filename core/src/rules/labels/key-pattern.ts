@@ -8,12 +8,12 @@ import { keyPlace, replaceWord } from '../label-edits';
 import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 
-/** TiKV's pattern of a label key; PD checks location labels and store labels by the same one. */
+/** Returns true if a label key matches TiKV's pattern. PD uses the same pattern for location labels and store labels. */
 export function isLabelKey(key: string): boolean {
   return /^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$/.test(key);
 }
 
-/** The levels stand in one text instead of a list, which `labels/location-labels-shape` mends with all that is in it. */
+/** Returns true if the levels are one string instead of a list. `labels/location-labels-shape` reports and fixes that. */
 function isOneText({ replication }: Cluster): boolean {
   const [first] = replication.locationLabelPlaces;
   return first !== undefined && first === replication.locationLabels.at;
@@ -65,7 +65,7 @@ function hasInvalidKey({ labels }: Instance): boolean {
   return labels.some(({ key }) => !isLabelKey(key));
 }
 
-/** A key in use that has the same letters and digits, else the key without the space around it. */
+/** Returns the intended key: a key in use with the same letters and digits, or else the trimmed key if that is valid. */
 function meantBy(key: string, used: ReadonlySet<string>): string | undefined {
   const letters = (text: string) => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
   const same = [...used].find((other) => isLabelKey(other) && letters(other) === letters(key));

@@ -1,4 +1,4 @@
-/** Location labels of a TidbCluster, whose stores get their labels from the Nodes. */
+/** Reports missing location labels in a TidbCluster, whose stores take their labels from the Kubernetes Nodes. */
 import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
@@ -21,7 +21,7 @@ const messages = {
   stores: tr('The number of stores.'),
 };
 
-/** The finding of a TidbCluster without location labels. */
+/** Returns the violation for a TidbCluster without location labels, or undefined. */
 export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const count = context.tikv.length;
   if (cluster.replication.locationLabels.value.length > 0 || count < 2) return undefined;
@@ -32,7 +32,7 @@ export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Vio
   const topic = 'labels/missing-location-labels';
   const spread = podSetsOf(cluster, 'tikv').flatMap(({ scheduling }) => scheduling.spread);
   const [first] = spread;
-  // With no more stores than copies each store holds one, and PD has nothing to choose.
+  // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   if (first !== undefined && count > replicas) {
     return {
       at,

@@ -1,4 +1,4 @@
-/** Questions on the levels that several rules ask. */
+/** Provides the queries on location levels that several rules share. */
 
 import { survivesOne } from '../../answers/judge/by-counts';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -6,9 +6,7 @@ import type { RuleContext } from '../context';
 import { type TopLevel, topLevel } from '../locations';
 import { findSetting, isTiUP } from '../settings';
 
-/**
- * The index of the isolation level among the levels; absent where none is set, or none of that name exists.
- */
+/** Returns the index of the isolation level among the levels, or undefined if it is unset or not one of them. */
 export function isolationIndex(cluster: Cluster, context: RuleContext): number | undefined {
   const wanted = cluster.replication.isolationLevel.value;
   const index = context.locations.levels.findIndex(({ name }) => name === wanted);
@@ -16,8 +14,8 @@ export function isolationIndex(cluster: Cluster, context: RuleContext): number |
 }
 
 /**
- * The file says where every copy may go: the stores carry all levels, and no other rules than the default
- * one are in sight. On Kubernetes the values come from the Nodes, which the manifest does not show.
+ * Returns true if the file determines where copies go: all stores have all levels, and DR auto-sync is off. Returns
+ * false on Kubernetes, where label values come from the Nodes and are not in the manifest.
  */
 export function placedByLabels(cluster: Cluster, context: RuleContext): boolean {
   const { locations, tikv } = context;
@@ -25,18 +23,18 @@ export function placedByLabels(cluster: Cluster, context: RuleContext): boolean 
   return locations.levels.length > 0 && locations.complete && !hasReplicationMode(cluster, context);
 }
 
-/** Returns the top level, if the file says where every copy may go. */
+/** Returns the first level that splits the stores, if `placedByLabels` is true. */
 export function placingLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
   return placedByLabels(cluster, context) ? topLevel(context.locations) : undefined;
 }
 
-/** Returns that level, if every Region also keeps its quorum when one of its domains is lost. */
+/** Returns the `placingLevel` if every Region keeps its quorum after the loss of any one of its domains. */
 export function survivedLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
   const top = placingLevel(cluster, context);
   return top && survivesOne(top.domains, cluster.replication.maxReplicas.value) ? top : undefined;
 }
 
-/** DR auto-sync comes with placement rules of its own, which outrank `max-replicas`. */
+/** Returns true if DR auto-sync is on. It has its own placement rules, which override `max-replicas`. */
 export function hasReplicationMode(cluster: Cluster, context: RuleContext): boolean {
   return findSetting(cluster, context, 'pd', 'replication-mode.replication-mode').some(
     ({ value }) => value?.kind === 'scalar' && value.text !== 'majority',

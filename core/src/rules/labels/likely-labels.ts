@@ -1,4 +1,4 @@
-/** Fixes for a store that lacks location labels and has no neighbour on its machine to take them from. */
+/** Builds fixes for a store that lacks location labels and has no other store on its machine to copy them from. */
 import { tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -8,14 +8,14 @@ import { type Level, labelOf } from '../locations';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
 
-/** More choices than that are no help. */
+/** The most choices that are offered. With more candidates, no fix is offered. */
 const choicesMost = 5;
 
 const title = tr('Add the labels {labels}');
 
 /**
- * One choice for each place that agrees with the labels the store has: those of its IPv4 /24 if other stores are there.
- * The machine is named by its address.
+ * Returns a fix for each existing location that agrees with the store's labels. If some of these are in the store's
+ * IPv4 /24 subnet, only those are offered. A machine-level label is set to the store's address.
  */
 export function likelyLabelFixes(
   store: Instance,
@@ -25,7 +25,7 @@ export function likelyLabelFixes(
   const host = store.host?.value ?? '';
   const names = missing.map(({ name }) => name);
   const others = stores.filter((other) => other !== store);
-  // An empty value, or a key under another name, has to be mended instead.
+  // An empty value or a misnamed key must be corrected, instead of adding another label.
   const isOdd = store.labels.some(
     ({ key, value }) => value === '' || others.every((other) => !labelOf(other, key)),
   );

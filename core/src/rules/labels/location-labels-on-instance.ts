@@ -32,7 +32,7 @@ export const locationLabelsOnInstance: Rule = {
   },
 };
 
-/** Only where it is the one place that sets them, and the pair can be taken out as it stands. */
+/** Returns a fix that moves the setting to `server_configs.pd`, if it is set only once and is a top-level key. */
 function moved(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair): Fix[] {
   const config = pd.config;
   const levels = cluster.replication.locationLabels.value;

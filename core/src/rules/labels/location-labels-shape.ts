@@ -49,7 +49,7 @@ function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): 
   };
 }
 
-/** The names in a text, as the stores write them. A blank divides them only where no comma does. */
+/** Splits a string into level names, and corrects invalid ones to the stores' keys. Spaces split only without commas. */
 function namesIn(text: string, tikv: readonly Instance[]): readonly string[] {
   const names = text.split(/[,，、;]/.test(text) ? /[,，、;]/ : /\s+/).map((name) => name.trim());
   const carried = new Set(tikv.flatMap((store) => store.labels.map(({ key }) => key)));

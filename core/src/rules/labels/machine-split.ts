@@ -20,7 +20,7 @@ export const machineSplit: Rule = {
       const lower = trial ? 'information' : stores === tiflash ? 'warning' : undefined;
       for (const listed of byMachine(stores)) {
         if (listed.length < 2) continue;
-        // An entry that is listed twice has a wrong address, not wrong labels: `tiup/port-conflict` reports it.
+        // An entry that is listed twice has a wrong address, not wrong labels. `tiup/port-conflict` reports it.
         const group = listed.filter((store) => listed.find(({ id }) => id === store.id) === store);
         const levels = levelsToCompare(group, context.locations.levels);
         for (const found of checkMachine(
@@ -28,7 +28,7 @@ export const machineSplit: Rule = {
           stores,
           levels.filter((level) => !isPart(level, levels, stores)),
         )) {
-          // A trial plays several machines on one: labels that are alike would end the play.
+          // A trial cluster imitates several machines on one by different labels, so making them equal is no fix.
           const fixes = trial ? [] : (found.fixes ?? []);
           yield lower === undefined ? found : { ...found, severity: lower, fixes };
         }
@@ -42,14 +42,14 @@ function onOneMachine(stores: readonly Instance[]): boolean {
   return placed.length > 0 && placed.every(({ host }) => host?.value === placed[0]?.host?.value);
 }
 
-/** A scale-out file without its base knows no levels: there the names of the keys say which are places. */
+/** Returns the levels to compare. A scale-out file without its base has none, so keys named like locations are used. */
 function levelsToCompare(group: readonly Instance[], levels: readonly Level[]): readonly string[] {
   if (levels.length > 0) return levels.map(({ name }) => name);
   const keys = new Set(group.flatMap((store) => store.labels.map(({ key }) => key)));
   return [...keys].filter((key) => rankOf(key) !== undefined);
 }
 
-/** The level tells parts of a machine apart, as NUMA nodes: `labels/order` judges where it stands. */
+/** Returns true if the level names parts of a machine, such as NUMA nodes. `labels/order` checks its position. */
 function isPart(level: string, levels: readonly string[], stores: readonly Instance[]): boolean {
   return levels.some((other) => other !== level && coarserByMachines(other, level, stores));
 }
@@ -102,7 +102,7 @@ function splitBy(group: readonly Instance[], key: string, stores: readonly Insta
     .map((each) => ({ ...each, other: example.store, usual }));
 }
 
-/** The fix sets all labels in which the store differs: a part of them would put its machine into two places. */
+/** Returns the violation. Its fix sets all differing labels, because a partial fix would leave the machine split. */
 function violation({ store, label, other, usual }: Split, all: readonly Split[]): Violation {
   const args = {
     store: store.id,
@@ -126,8 +126,8 @@ function violation({ store, label, other, usual }: Split, all: readonly Split[])
 }
 
 /**
- * A label with the value that most stores of the machine have; of equals the one that the fewest others have, since theirs was
- * more likely copied; of equals the first.
+ * Returns a label with the machine's most common value. On a tie, it prefers the value that is rarest on other
+ * machines, because the other value was probably copied from them, and then the first label.
  */
 function usualOf(labels: readonly Label[], others: readonly Label[]): Label | undefined {
   const count = (list: readonly Label[], value: string) =>

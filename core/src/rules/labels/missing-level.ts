@@ -39,7 +39,7 @@ function* checkStores(located: readonly Located[], levels: readonly Level[]): Ge
       ({ name }, index) =>
         labels[index] === undefined &&
         isUsed[index] === true &&
-        // PD refuses other names.
+        // PD rejects an invalid level name, so stores are not asked to have it.
         (isLabelKey(name) || isTemplate(name)) &&
         misspeltKey(instance, name, levels) === undefined,
     );
@@ -47,7 +47,7 @@ function* checkStores(located: readonly Located[], levels: readonly Level[]): Ge
   }
 }
 
-/** Labels that are no map are the matter of `labels/not-a-map`. */
+/** Returns true if the labels are not a map, which `labels/not-a-map` reports. */
 function hasNoMap({ config }: Instance): boolean {
   const written = resolve(findPath(asMap(config), 'server.labels')?.value);
   return written !== undefined && written.kind !== 'map';
@@ -77,14 +77,14 @@ function violation(store: Instance, missing: readonly Level[], stores: readonly 
   };
 }
 
-/** The values of the other stores on the machine, where these have them all and agree. */
+/** Returns a fix that copies the missing labels from the machine's other stores, if they all have the same values. */
 function inferred(store: Instance, missing: readonly Level[], stores: readonly Instance[]): Fix[] {
   const beside = stores.filter(
     (other) => other !== store && other.host !== undefined && other.host.value === store.host?.value,
   );
   const labels: Record<string, string> = {};
   for (const { name } of missing) {
-    // An empty value stands there: a second one beside it would be a duplicate.
+    // The key exists with an empty value, so adding it would create a duplicate.
     if (store.labels.some(({ key }) => key.toLowerCase() === name.toLowerCase())) return [];
     const values = new Set(beside.map((other) => labelOf(other, name)?.value));
     const [value] = values;
@@ -97,7 +97,7 @@ function inferred(store: Instance, missing: readonly Level[], stores: readonly I
   return safeFix(messages.add, args, edits);
 }
 
-/** A store that has the level: one of the same machine if there is one. */
+/** Returns a store that has a label for the level, preferably on the same machine. */
 function sibling(
   store: Instance,
   level: Level,

@@ -52,7 +52,7 @@ function violation(
 ): Violation {
   const keys = [...new Set(context.tikv.flatMap((store) => store.labels.map((label) => label.key)))];
   const levels = suggestedLevels(keys, context.tikv);
-  // With no more stores than copies each store has one, and PD has nothing to choose.
+  // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   const isChosen = context.tikv.length > cluster.replication.maxReplicas.value;
   const suggestion = isChosen ? messages.suggest : messages.few;
   return {
@@ -71,8 +71,8 @@ function violation(
 }
 
 /**
- * The keys with a place's name that most stores carry, coarse to fine: where one lacks it, the store is to be mended.
- * Others, such as `disk`, serve placement rules and are no levels.
+ * Returns the keys that are named like locations and that more than half of the stores have, from coarse to fine.
+ * Other keys, such as `disk`, are for placement rules and are not levels.
  */
 function suggestedLevels(keys: readonly string[], stores: readonly Instance[]): string[] {
   const places = keys.filter(

@@ -14,7 +14,7 @@ export const misspeltLabel: Rule = {
   perPlace: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;
-    // TiDB has a use for one key alone.
+    // TiDB uses only the label `zone`.
     const zone = levels.filter(({ name }) => name === 'zone');
     for (const [role, wanted] of [
       ['tiflash', levels],

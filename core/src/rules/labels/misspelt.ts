@@ -1,4 +1,4 @@
-/** Label keys that were meant for a location label of another spelling. */
+/** Finds label keys that are misspellings of a location label. */
 
 import { nearest } from '../../base/findings/nearest';
 import { isTemplate } from '../../base/text/yaml/templates';
@@ -7,20 +7,17 @@ import { rankOf } from '../../input/cluster/level-names';
 import { type Level, type Locations, labelOf } from '../locations';
 import { isLabelKey } from './key-pattern';
 
-/**
- * The label of a store that was meant for a level: the store has none of exactly that name, and a key of no
- * other use that is nearly it.
- */
+/** Returns the store's label whose key is close to `level` and is not itself a level, if the store lacks `level`. */
 export function misspeltKey(store: Instance, level: string, levels: readonly Level[]): Label | undefined {
-  // A name that TiKV refuses was not meant by anybody.
+  // A level name that TiKV rejects cannot be the intended spelling.
   if (!isLabelKey(level) || store.labels.some((label) => label.key === level)) return undefined;
   const used = new Set(levels.map(({ name }) => name));
-  // Of `zone` and `zoe` the one that names a place is right, however many stores have it.
+  // With the key `zone` and the level `zoe`, the level is the typo, because only the key is a known location name.
   const isSlip = (key: string) => rankOf(key) === undefined || rankOf(level) !== undefined;
   return store.labels.find(({ key }) => !used.has(key) && isSlip(key) && nearest(key, [level]) !== undefined);
 }
 
-/** The levels that no store has, not even misspelt. */
+/** Returns the levels that no store has, not even misspelt. */
 export function unusedLevels({ levels, stores }: Locations): Level[] {
   return levels.filter(
     ({ name }) =>
@@ -33,8 +30,8 @@ export function unusedLevels({ levels, stores }: Locations): Level[] {
 }
 
 /**
- * The key that all stores carry where the location labels have another: `az` for `dc`. Only where it is
- * clear: one level that none has, one key that all have and the list lacks.
+ * Returns the key that the stores use in place of a level, such as `az` for `dc`. There must be exactly one level
+ * that no store has, and exactly one unlisted key that all stores have. Otherwise returns undefined.
  */
 export function replacementLevel(locations: Locations): string | undefined {
   const unused = unusedLevels(locations);

@@ -1,19 +1,19 @@
-/** Which of two labels is the coarser one, by their names or by the stores that carry them. */
+/** Decides which of two label keys is coarser, from their names or from their values on the stores. */
 import type { Instance } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { byMachine, labelOf } from '../locations';
 
-/** `host` stands inside `zone`: names that every reader ranks the same way. */
+/** Returns true if the well-known names rank `coarse` above `fine`, as with `zone` and `host`. */
 export function coarserByName(coarse: string, fine: string): boolean {
   const [a, b] = [rankOf(coarse), rankOf(fine)];
   return a !== undefined && b !== undefined && a < b;
 }
 
-/** How the values of two labels stand to each other on the stores that carry both. */
+/** The relation between the values of two labels, on the stores that have both. */
 interface Nesting {
-  /** Each value of `fine` stands with one value of `coarse` only, and `coarse` has several. */
+  /** True if each value of `fine` occurs with only one value of `coarse`, and `coarse` has several values. */
   readonly inside: boolean;
-  /** How many values of `fine` each value of `coarse` holds. */
+  /** For each value of `coarse`, the number of values of `fine` that occur with it. */
   readonly held: readonly number[];
 }
 
@@ -32,8 +32,8 @@ function nestingOf(coarse: string, fine: string, stores: readonly Instance[]): N
 }
 
 /**
- * The stores show `fine` inside `coarse`: each of at least two values of `coarse` holds two or more of `fine`. One value
- * on both sides shows nothing.
+ * Returns true if the values show `fine` inside `coarse`: there are at least two values of `coarse`, and each has two
+ * or more values of `fine`. A one-to-one mapping proves nothing.
  */
 function coarserByStores(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const { inside, held } = nestingOf(coarse, fine, stores);
@@ -41,8 +41,8 @@ function coarserByStores(coarse: string, fine: string, stores: readonly Instance
 }
 
 /**
- * The machines show `fine` to be a part of them: wherever several stores share one, they differ in `fine` and agree in
- * `coarse`. A single machine shows nothing, since its labels may be a slip.
+ * Returns true if `fine` names parts of a machine: stores that share a machine differ in `fine` and agree in
+ * `coarse`. At least two machines must show this, because the labels of one may be a typo.
  */
 export function coarserByMachines(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const shared = byMachine(stores).filter((group) => group.length > 1);
@@ -57,8 +57,8 @@ function valuesOf(stores: readonly Instance[], key: string): ReadonlySet<string 
 }
 
 /**
- * `coarse` belongs before `fine`. The stores decide, and the names where the stores leave it open. Where both speak and
- * differ, nothing is certain: racks may be named alike in several zones.
+ * Returns true if `coarse` should be listed before `fine`. Shared machines decide first, and then names and values.
+ * If names and values disagree, it returns false for both orders: racks may have the same names in several zones.
  */
 export function belongsBefore(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   if (coarserByMachines(coarse, fine, stores)) return true;
@@ -69,12 +69,12 @@ export function belongsBefore(coarse: string, fine: string, stores: readonly Ins
   return !coarserByName(fine, coarse) && coarserByStores(coarse, fine, stores);
 }
 
-/** The places of a Region's copies, with the usual three. */
+/** The usual number of copies of a Region. */
 const copies = 3;
 
 /**
- * Both values of `coarse` occur in each of three or more of `fine`, as two power feeds do in every rack: whatever the names say,
- * copies are further apart with `fine` first.
+ * Returns true if `coarse` has two values and both occur in each of three or more values of `fine`, like two power
+ * feeds in every rack. Whatever the names suggest, copies are then further apart with `fine` first.
  */
 function isCrossedByMore(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const held = new Map<string, Set<string>>();
@@ -92,13 +92,13 @@ function isCrossedByMore(coarse: string, fine: string, stores: readonly Instance
   );
 }
 
-/** Each value of `fine` stands with one of `coarse`, and one of those holds several. */
+/** Returns true if each value of `fine` has one value of `coarse`, and some value of `coarse` has several of `fine`. */
 function isWithin(fine: string, coarse: string, stores: readonly Instance[]): boolean {
   const { inside, held } = nestingOf(coarse, fine, stores);
   return inside && held.some((count) => count > 1);
 }
 
-/** The keys from coarse to fine; what neither names nor stores order keeps its place. */
+/** Sorts the keys from coarse to fine. Keys without a known order keep their positions. */
 export function coarseToFine(keys: readonly string[], stores: readonly Instance[]): string[] {
   const ordered: string[] = [];
   for (const key of keys) {
@@ -108,7 +108,7 @@ export function coarseToFine(keys: readonly string[], stores: readonly Instance[
   return ordered;
 }
 
-/** No key stands before one that belongs before it. */
+/** Returns true if no key is listed before a coarser one. */
 export function isOrdered(keys: readonly string[], stores: readonly Instance[]): boolean {
   return keys.every((fine, i) => keys.slice(i + 1).every((coarse) => !belongsBefore(coarse, fine, stores)));
 }

@@ -49,7 +49,7 @@ export const labelsNotAMap: Rule = {
 
 const eachMap = rememberedEach<MapNode, readonly YamlNode[]>();
 
-/** The values of a key that are a text or a list. */
+/** Returns the values of a key that are a string or a list instead of a map. */
 function textsIn(map: MapNode, path: string): YamlNode[] {
   return configEntries(map).flatMap(({ key, pair }): YamlNode[] => {
     const found = key === path ? resolve(pair.value) : undefined;
@@ -58,7 +58,7 @@ function textsIn(map: MapNode, path: string): YamlNode[] {
   });
 }
 
-/** `{ zone: z1, host: h1 }` of `zone=z1,host=h1`; nothing where it is another text. */
+/** Converts `zone=z1,host=h1` to `{ zone: z1, host: h1 }`. Returns undefined for a text of another form. */
 function mapOf(text: YamlNode): string | undefined {
   const labels = textLabels(text);
   if (labels === undefined) return undefined;

@@ -14,7 +14,7 @@ export const sharedForAll: Rule = {
     if (!isTiUP(cluster)) return;
     const { levels, stores } = context.locations;
     const finest = levels.at(-1);
-    // Of a level that names machines the same value on several is a finding of its own.
+    // If the finest level names machines, `labels/host-reused` reports the shared value.
     if (finest === undefined || isMachineLevel(finest.name) || machines(stores) < 2) return;
     const labels = stores.flatMap((located) => located.labels.filter((label) => label !== undefined));
     const [first] = labels;

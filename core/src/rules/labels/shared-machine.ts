@@ -41,14 +41,14 @@ const messages = {
   shared: tr('{store} shares a machine too.'),
 };
 
-/** Stores to be added: whatever the cluster is like, they share a machine and one of them says nothing. */
+/** Checks a scale-out file without its base: reports stores that share a machine if one of them has no labels. */
 function inFragment(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
   const groups = sharing(context.tikv).filter((group) => group.some(({ labels }) => labels.length === 0));
   return violation(groups, messages.none, {});
 }
 
-/** With `location-labels` the finding on stores without labels says it already. */
+/** Checks a cluster without store labels. If `location-labels` is set, `labels/unlabelled-stores` reports it instead. */
 function withoutLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
   const found = violation(sharing(context.tikv), messages.none, {});
@@ -56,12 +56,12 @@ function withoutLabels(cluster: Cluster, context: RuleContext): Violation | unde
   return found === undefined ? undefined : { ...found, fixes: choiceFix(messages.label, {}, edits) };
 }
 
-/** Labels that end above the machine: within the finest domain PD cannot tell machines apart. */
+/** Checks a cluster without a machine level, in which PD cannot tell machines apart within the finest domain. */
 function withoutMachineLevel(cluster: Cluster, context: RuleContext): Violation | undefined {
   const { levels, complete, domains } = context.locations;
   const finest = levels.at(-1);
   if (finest === undefined || !complete) return undefined;
-  // Machines with one value at such a level are the other rule’s, `labels/host-reused`.
+  // With a machine level, `labels/host-reused` reports machines that share a value.
   if (levels.some(({ name }) => isMachineLevel(name))) return undefined;
   const groups = domains(levels.length - 1);
   const replicas = cluster.replication.maxReplicas.value;
@@ -80,7 +80,10 @@ function withoutMachineLevel(cluster: Cluster, context: RuleContext): Violation 
   return enough ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
 }
 
-/** The address as the value: unique, known to everybody, and within TiKV’s pattern once colons are gone. A label that is there stays. */
+/**
+ * Returns edits that add a `host` label to each store that lacks one. The value is the address, which is unique and
+ * familiar. Characters that TiKV rejects, such as colons, are replaced.
+ */
 function hostLabels(stores: readonly Instance[]): Edit[] {
   return stores.flatMap((store) => {
     if (labelOf(store, newLevel) !== undefined) return [];
@@ -89,14 +92,14 @@ function hostLabels(stores: readonly Instance[]): Edit[] {
   });
 }
 
-/** A machine of the domain holds several of its stores, and there are other machines beside it. */
+/** Returns true if the domain has several machines, and one of them has several stores. */
 function isMixed({ stores }: Domain): boolean {
   if (stores.length < 3) return false;
   const machines = new Set(stores.map(({ instance }) => instance.host?.value));
   return machines.size > 1 && machines.size < stores.length;
 }
 
-/** The stores of each machine that holds several. */
+/** Returns the stores of each machine that has more than one. */
 function sharing(stores: readonly Instance[]): readonly (readonly Instance[])[] {
   return byMachine(stores).filter((group) => group.length > 1);
 }

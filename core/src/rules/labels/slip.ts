@@ -1,13 +1,10 @@
 /**
- * Whether one label value is a slip of the hand for another. It must not be where people number things: `h1`
- * and `h2`, `rack-a` and `rack-b`, `10-0-1-1` and `10-0-1-2` are all one letter apart and all meant.
+ * Decides whether one label value is a slip, that is, a typo for another value. Members of a series are not slips:
+ * `h1` and `h2`, `rack-a` and `rack-b`, or `10-0-1-1` and `10-0-1-2` are one character apart on purpose.
  */
 import { editDistance } from '../../base/collections/nearest-words';
 
-/**
- * `v` is `w` with one letter or separator inserted, left out, swapped or mistyped, and no count of
- * something.
- */
+/** Returns true if `v` is `w` with one letter or separator inserted, omitted, swapped or mistyped, outside a series. */
 export function isSlip(v: string, w: string): boolean {
   const [a, b] = [v.toLowerCase(), w.toLowerCase()];
   if (a === b || Math.abs(a.length - b.length) > 1 || shapeOf(a) === shapeOf(b) || editDistance(a, b) !== 1)
@@ -21,10 +18,7 @@ export function isSlip(v: string, w: string): boolean {
   return /[a-z]/.test(x) && /[a-z]/.test(y) && inWord(a, at) && inWord(b, at);
 }
 
-/**
- * The same, so narrow that no second place needs to bear it out: the difference is a separator, or lies
- * inside a word of four letters or more.
- */
+/** Returns true for a slip that needs no further evidence: it is in a separator, or in a word of four or more letters. */
 export function isPlainSlip(v: string, w: string): boolean {
   if (!isSlip(v, w)) return false;
   const [a, b] = [v.toLowerCase(), w.toLowerCase()];
@@ -34,7 +28,7 @@ export function isPlainSlip(v: string, w: string): boolean {
   return separator || inWord(longer, at);
 }
 
-/** A value without what people count with: numbers, and single letters. Values of one shape are a series. */
+/** Masks the numbers and single letters in a value. Values with the same resulting shape form a series. */
 export function shapeOf(value: string): string {
   return value
     .toLowerCase()
@@ -50,7 +44,7 @@ function firstDifference(a: string, b: string): number {
   return at;
 }
 
-/** Inside a run of at least four letters, and not its last one, by which a series may be told apart. */
+/** Returns true if `at` is in a run of at least four letters. The last letter is excluded: it may number a series. */
 function inWord(text: string, at: number): boolean {
   let from = at;
   let to = at;

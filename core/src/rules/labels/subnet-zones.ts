@@ -1,4 +1,4 @@
-/** Writes the zones that the subnets suggest into the plan. The rule's fix and the report's chip make the same edits. */
+/** Writes the zones that the subnets suggest into the plan. The rule's fix and the report's chip share these edits. */
 
 import { rememberedGroups } from '../../base/collections/remembered-groups';
 import type { Edit } from '../../base/findings/finding';
@@ -18,7 +18,7 @@ const title = tr('Take the zones from the stores in the same subnet');
 const tikvBySubnet = rememberedGroups(subnetOf);
 const neededBySubnet = rememberedGroups(subnetOf);
 
-/** Returns the fix if it gives one of `needed` its `level`. The edits are made only when they are asked for. */
+/** Returns the fix if it gives one of the `needed` instances a value for `level`. The edits are computed on demand. */
 export function subnetFix(
   cluster: Cluster,
   context: RuleContext,
@@ -35,7 +35,7 @@ export function subnetFix(
   return isPlaced ? [deferredFix(title, () => subnetEdits(cluster, context.plan))] : [];
 }
 
-/** Returns the edits of the plan for the machines of all roles. They create the plan if there is none. */
+/** Returns the plan's edits for the machines of all roles. The edits create the plan if there is none. */
 export function subnetEdits(cluster: Cluster, plan: Plan | undefined): readonly Edit[] {
   const hosts = mapAt(plan?.root, 'hosts');
   const guesses = [...locationsBySubnet(cluster)].map(
@@ -45,7 +45,7 @@ export function subnetEdits(cluster: Cluster, plan: Plan | undefined): readonly 
     const all = Object.fromEntries(guesses.map(([host, labels]) => [host, { labels }]));
     return setPlanKey(cluster.path, plan, 'hosts', all);
   }
-  // Listed hosts come first: the last one's new labels and the new hosts are inserted at the same offset.
+  // Edit existing hosts first, because the last host's new labels and the new hosts are inserted at the same offset.
   guesses.sort(([a], [b]) => Number(!find(hosts, a)) - Number(!find(hosts, b)));
   return guesses.flatMap(([host, labels]) =>
     mapAt(hosts, host, 'labels')?.pairs.length

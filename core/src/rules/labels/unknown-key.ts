@@ -31,7 +31,7 @@ interface Owned {
   readonly label: Label;
 }
 
-/** TiUP compares keys with case, PD without: what differs in case only is refused, too. */
+/** Groups the labels that are not levels by key. Unlike PD, TiUP is case-sensitive, so a different case counts too. */
 function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Group<Owned>[] {
   const names = new Set(locations.levels.map((level) => level.name));
   const byKey = new Map<string, [Owned, ...Owned[]]>();
@@ -87,9 +87,12 @@ function violation(owned: Group<Owned>, levels: readonly Level[], isDeployed: bo
   };
 }
 
-/** `az` for `zone`: a level of the same rank that these stores lack. Offered only, since the values may mean something else. */
+/**
+ * Returns fixes that rename a key to a missing level of the same rank, such as `az` to `zone`. They are not safe
+ * fixes, because the values may mean something else.
+ */
 function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] {
-  // With a second unknown key, nothing says which key stands for which level.
+  // With a second unknown key, it is unclear which key corresponds to which level.
   const isOnly = ({ store, label }: Owned) =>
     store.labels.every(({ key }) => key === label.key || levels.some(({ name }) => name === key));
   if (!owned.every(isOnly)) return [];

@@ -15,7 +15,7 @@ export const unlabelledStores: Rule = {
     const [level] = context.locations.levels;
     if (!isTiUP(cluster) || level === undefined || context.tikv.length === 0) return;
     if (context.tikv.some((store) => store.labels.length > 0)) return;
-    // Labels in a form that cannot be read are a finding of their own.
+    // `labels/not-a-map` reports labels that are written as a string.
     if (findSetting(cluster, context, 'tikv', 'server.labels').some(({ value }) => isText(value))) return;
     const isolated = cluster.replication.isolationLevel.value !== '';
     const machines = new Set(context.tikv.map((store) => store.host?.value));
@@ -34,7 +34,7 @@ export const unlabelledStores: Rule = {
   },
 };
 
-/** The file has labels, and a dump shows that PD has not heard of them. */
+/** Returns true if the file has store labels, although the dump shows none. */
 function isWritten({ running }: Cluster): boolean {
   return running?.written.instances.some(({ role, labels }) => role === 'tikv' && labels.length > 0) === true;
 }

@@ -17,7 +17,7 @@ export const unusedLevel: Rule = {
     if (!isTiUP(cluster) || tikv.every((store) => store.labels.length === 0)) return;
     const isolation = cluster.replication.isolationLevel.value;
     for (const level of unusedLevels(locations)) {
-      // PD refuses the name itself.
+      // PD rejects the name itself, which `labels/key-pattern` reports.
       if (!isLabelKey(level.name)) continue;
       const found = violation(level, locations, tikv);
       const works = found.fixes?.length === 0 && isolation.toLowerCase() !== level.name.toLowerCase();

@@ -22,10 +22,10 @@ interface Owned {
   readonly label: Label;
 }
 
-/** Labels of one key, one parent and one value if case is left out of account. */
+/** Groups the labels whose key, parent domain and value are equal if case is ignored. */
 function sameButForCase(context: RuleContext): readonly (readonly Owned[])[] {
   const owners = [...context.tikv, ...context.ofRole('tiflash'), ...context.ofRole('tidb')];
-  // Two spellings need a capital in one of them: most clusters have none, and are done here.
+  // Two spellings require a capital letter in one of them. Most clusters have none, so return early.
   const mixed = new Set<string>();
   for (const values of capitals(owners, '', withCapitals)) for (const value of values) mixed.add(value);
   if (mixed.size === 0) return [];
@@ -43,7 +43,7 @@ function sameButForCase(context: RuleContext): readonly (readonly Owned[])[] {
   return [...groups.values()];
 }
 
-/** An instance's label values that have a capital, without it. */
+/** Returns an instance's label values that contain a capital letter, in lower case. */
 function withCapitals({ labels }: Instance): readonly string[] {
   const lower = labels.flatMap(({ value }) => (value === value.toLowerCase() ? [] : [value.toLowerCase()]));
   return lower.length === 0 ? none : lower;
@@ -51,7 +51,7 @@ function withCapitals({ labels }: Instance): readonly string[] {
 
 const capitals = rememberedEach<Instance, readonly string[]>();
 
-/** Shared by the many instances that have none. */
+/** An empty list that is shared to avoid an allocation for each instance. */
 const none: readonly string[] = [];
 
 const messages = {

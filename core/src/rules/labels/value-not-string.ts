@@ -41,7 +41,7 @@ const messages = {
   quote: tr('Put label values in quotes ({count})'),
 };
 
-/** The text as written: `01` is not to become `1`. */
+/** Returns an edit that quotes the source text, so that `01` does not become `"1"`. */
 function quote(label: Label): Edit {
   const { block, from, to } = label.valueAt;
   return { at: label.valueAt, newText: JSON.stringify(block.text.slice(from, to)) };

@@ -5,7 +5,7 @@ import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { Rule } from '../rule';
 
-/** TiKV's pattern of a label value. The empty value passes, and counts as none. */
+/** Returns true if a value matches TiKV's pattern. An empty value matches, and counts as no label. */
 function isLabelValue(value: string): boolean {
   return /^[-A-Za-z0-9_./]*$/.test(value);
 }

@@ -31,11 +31,11 @@ export const valueSlip: Rule = {
   },
 };
 
-/** Most keystrokes change no address and no label. The list of places is then the same, and so is the verdict. */
+/** Caches the lists of locations without typos. Most keystrokes change no address or label, and keep the same list. */
 const locationsOf = rememberedEach<Located, string>();
 const withoutSlips = new WeakSet<readonly string[]>();
 
-/** A value below its parent, without case, and the stores that have it. */
+/** A label value in lower case within its parent domain, with the stores that have it. */
 interface Value {
   readonly parent: string;
   readonly name: string;
@@ -70,7 +70,7 @@ function* checkLevel(values: readonly Value[]): Generator<Violation> {
   }
 }
 
-/** The one value that most other parents have, that this parent lacks, and that `value` is a slip for. */
+/** Returns the only value that most other parent domains have, that this one lacks, and that `value` is a typo for. */
 function fromElsewhere(value: Value, here: readonly Value[], elsewhere: readonly Value[]): Value | undefined {
   if (elsewhere.length === 0) return undefined;
   const mine = new Set(here.map(({ name }) => name));
@@ -78,10 +78,7 @@ function fromElsewhere(value: Value, here: readonly Value[], elsewhere: readonly
   return meant.length === 1 ? meant[0] : undefined;
 }
 
-/**
- * The one value beside a lone machine’s that `value` is a slip for, where every other value has several
- * machines.
- */
+/** Returns the only sibling that `value` is a typo for, if `value` is on one machine and each sibling is on several. */
 function fromNeighbours(value: Value, here: readonly Value[]): Value | undefined {
   if (isOnSeveral(value)) return undefined;
   if (here.some((other) => other !== value && !isOnSeveral(other))) return undefined;

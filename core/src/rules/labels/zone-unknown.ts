@@ -20,7 +20,7 @@ export const zoneUnknown: Rule = {
   check: function* (cluster, context) {
     yield* unnamedZones(cluster, context.plan);
     const level = survivedLevel(cluster, context);
-    // The address of an instance says which machine it is on.
+    // At a machine level, an instance's address already gives its location.
     if (level === undefined || isMachineLevel(level.name)) return;
     const placeOf = (instance: Instance) => context.standing(instance).location[level.index]?.toLowerCase();
     const unknown = [
@@ -63,8 +63,8 @@ const messages = {
 };
 
 /**
- * The instances whose place is not known, if it matters: the loss of no known place leaves too few, yet it
- * would were they all in that place, too.
+ * Returns the instances of unknown location if that location matters: enough instances survive the loss of any known
+ * domain, but not if the unknown ones are in it too. `tooFew` returns the most survivors that are not enough.
  */
 function undecided(
   instances: readonly Instance[],
@@ -84,7 +84,7 @@ function undecided(
   return left > few && left - unknown.length <= few ? unknown : [];
 }
 
-/** A manifest that must survive the loss of a zone and names none. The fix adds `sites` to the plan. */
+/** Reports a manifest that must survive the loss of a zone but names no zones. The fix adds `sites` to the plan. */
 function unnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
   const levels = cluster.replication.locationLabels.value;
   if (!isZoneKey(cluster.survive?.value ?? '') || !levels.some(isZoneKey)) return [];
