@@ -41,7 +41,7 @@ function isRaised({ stores }: Domain): boolean {
   return stores.every(({ instance }) => ticksOf(instance) !== undefined);
 }
 
-/** More ticks than the ten of the default. */
+/** Returns the place of a store's minimum election timeout if it exceeds the default of 10 ticks. */
 function ticksOf({ config }: Instance): Place | undefined {
   const ticks = asScalar(findPath(asMap(config), 'raftstore.raft-min-election-timeout-ticks')?.value);
   return ticks !== undefined && Number(ticks.text) > 10 ? ticks : undefined;

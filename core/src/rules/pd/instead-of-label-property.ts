@@ -1,4 +1,4 @@
-/** The placement rules that do what `reject-leader` does, as `pd-ctl` takes them, in comments of the file. */
+/** Builds the fix that replaces `reject-leader` with comments that hold equivalent placement rules for `pd-ctl`. */
 
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -9,7 +9,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { labelOf } from '../locations';
 import { choiceFix } from '../messages';
 
-/** Leaders are kept off one label value; others would need rules that only their owner can think of. */
+/** Returns the fix if the property names exactly one label value. Other cases need rules written by hand. */
 export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readonly Fix[] {
   const property = config.pairs.find(({ key }) => key.text === 'label-property');
   const inner = asMap(property?.value);
@@ -29,8 +29,8 @@ export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readon
 const title = tr('Comment it out, with a rule bundle for pd-ctl below it');
 
 /**
- * Voters wherever they were, and as many followers in the far place as it has of the copies. One group alone: TiFlash’s
- * rules are in another, and stay.
+ * Returns a rule bundle with followers on the labelled stores, in proportion to their share of the copies, and voters
+ * elsewhere. It covers only the group `pd`, so TiFlash's rules are unaffected.
  */
 function bundle(cluster: Cluster, key: string, value: string): string | undefined {
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
@@ -49,7 +49,7 @@ function bundle(cluster: Cluster, key: string, value: string): string | undefine
     location_labels: cluster.replication.locationLabels.value,
   });
   const rules = [rule('near', 'voter', replicas - far, 'notIn'), rule('far', 'follower', far, 'in')];
-  // A line for each rule: it stands in the middle of a topology.
+  // Use one line for each rule, to keep the comment in the topology short.
   const lines = rules.map((each) => `  ${JSON.stringify(each)}`).join(',\n');
   return `{"group_id":"pd","group_index":0,"group_override":false,"rules":[\n${lines}\n]}`;
 }
@@ -58,7 +58,7 @@ function linesOf({ key, block, to }: Pair) {
   return { block: key.block, from: key.from, to: lineEnd(block.text, Math.max(key.to, to - 1)) };
 }
 
-/** The lines as they were, and what takes their place, each behind a `#`. */
+/** Returns the old lines, followed by the command and the rules that replace them, all as comments. */
 function comments(property: Pair, rules: string): string {
   const { block, from, to } = linesOf(property);
   const indent = ' '.repeat(from - lineStart(block.text, from));

@@ -44,7 +44,7 @@ const messages = {
   target: tr('No store has this.'),
 };
 
-/** The first label of the property that no store has. Stores of a fragment are not all there are. */
+/** Returns the first label of the property that no store has. Returns undefined if the stores' labels are unknown. */
 function unknownTarget(
   value: YamlNode | undefined,
   cluster: Cluster,

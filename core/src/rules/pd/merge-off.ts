@@ -5,7 +5,7 @@ import { choiceFix, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
-/** Any of these at 0 stops merging. Defaults: tikv/pd pkg/schedule/config. */
+/** The settings that stop merging when set to 0, with their defaults. Source: tikv/pd pkg/schedule/config. */
 const switches = [
   { key: 'schedule.merge-schedule-limit', usual: 8 },
   { key: 'schedule.max-merge-region-size', usual: 54 },

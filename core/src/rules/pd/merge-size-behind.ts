@@ -9,7 +9,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
 
-/** The default before v8.4.0, in MiB; from then on it is 54, but only for clusters founded since. */
+/** The default before v8.4.0, in MiB. The new default of 54 applies only to clusters created since that version. */
 const oldDefaultMib = 20;
 
 export const mergeSizeBehind: Rule = {

@@ -4,7 +4,7 @@ import { dataRelated, sizedOf } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-/** What PD takes for the report of one peer in Online Unsafe Recovery: 500 MiB for 100,000 of them. */
+/** The memory that PD needs for the report of one peer in Online Unsafe Recovery: 500 MiB for 100,000 peers. */
 const bytesPerPeer = (500 * 1024 ** 2) / 100_000;
 
 export const recoveryMemory: Rule = {

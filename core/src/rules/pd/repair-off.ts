@@ -5,7 +5,7 @@ import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
 
-/** Either setting stops PD's checkers. Defaults: tikv/pd pkg/schedule/config. */
+/** The settings that stop PD's checkers, with their defaults. Source: tikv/pd pkg/schedule/config. */
 const switches = [
   { key: 'schedule.halt-scheduling', field: 'haltScheduling', off: true, usual: 'false' },
   { key: 'schedule.replica-schedule-limit', field: 'replicaScheduleLimit', off: 0, usual: '64' },
@@ -19,7 +19,7 @@ export const repairOff: Rule = {
     for (const { key, field, off, usual } of switches) {
       const stated = asScalar(findSetting(cluster, context, 'pd', key)[0]?.value);
       if (stated === undefined && cluster.running === undefined) continue;
-      // A dump of PD's settings outranks the file.
+      // Use the effective value, because a dump of PD's settings overrides the file.
       if (describeCluster(cluster, context.plan).view.config.schedule[field] !== off) continue;
       const isStated = stated !== undefined && stated.text.trim() !== usual;
       yield {

@@ -5,10 +5,10 @@ import type { Rule, Violation } from '../rule';
 import { dataByMachine, diskOf, type UsedDir } from '../tiup/disks';
 import { instancesOf } from '../tiup/instances';
 
-/** The root file system, mostly: what meets there was put there by default. */
+/** The directories that are usually on the root file system. Data under them is there by default, not by choice. */
 const noDisks = new Set(['/', '/home', '/opt', '/usr', '/var', '/root', '/tmp']);
 
-/** Those that write so much that PD waits for them. */
+/** The components that write enough to delay PD on a shared disk. */
 const busy = new Set(['tikv', 'tiflash', 'prometheus', 'pump', 'cdc']);
 
 export const sharedDisk: Rule = {

@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../rule';
 
-/** A restart with its checks, a kernel update, a failed switch: shorter than most of them. */
+/** The shortest `max-store-down-time` that is accepted. A restart, a kernel update or a failed switch can take this long. */
 const leastMs = 10 * 60_000;
 
 export const shortDownTime: Rule = {

@@ -12,7 +12,7 @@ export const smallDisk: Rule = {
       .ofRole('pd')
       .find(({ resources: { diskBytes } }) => diskBytes?.at && diskBytes.value < advisedPdBytes);
     const disk = small?.resources.diskBytes;
-    // A cluster to try things has little of everything.
+    // Skip trial clusters, in which everything is small.
     if (
       small === undefined ||
       disk?.at === undefined ||

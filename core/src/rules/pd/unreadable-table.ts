@@ -44,7 +44,7 @@ const messages = {
   ),
 };
 
-/** The type that PD wants, and the words for it. */
+/** The type that PD expects for a value, with its description for the message. */
 interface Shape {
   readonly type: 'string' | 'boolean' | 'sequence' | 'map';
   readonly wanted: Template;
@@ -75,7 +75,7 @@ function shapeOf(entry: ConfigEntry, config: ConfigMap): Shape | undefined {
   if (key === 'schedule.schedulers') return schedulers;
   if (/^label-property\.[^.]+$/.test(key)) return storeLabels;
   if (/^labels\.[^.]+$/.test(key)) return text;
-  // Other rules report one value in place of a list, and all about location labels.
+  // Other rules report a single value in place of a list, and all faults of `location-labels`.
   if (value?.kind !== 'sequence' || key === 'replication.location-labels') return undefined;
   const known = configKey('pd', key);
   return known?.type === 'string[]' && known.presence(config.version) === 'present' ? texts : undefined;
@@ -105,11 +105,11 @@ function* misfits(
   }
 }
 
-/** All that any release from v5.0.0 to v6.6.0 registers. */
+/** The scheduler types that any release from v5.0.0 to v6.6.0 registers. */
 const schedulerTypes =
   /^(?:balance-(?:leader|region|witness)|evict-(?:leader|slow-store|slow-trend)|grant-(?:leader|hot-region)|hot-(?:read-|write-)?region|shuffle-(?:leader|region|hot-region)|label|random-merge|scatter-range|split-bucket|transfer-witness-leader|read|write)$/;
 
-/** From v7.0.0 PD starts, and only logs that it cannot create the scheduler. */
+/** Reports unknown scheduler types before v7.0.0. Later versions of PD start, and only log the failure. */
 function* unknownSchedulers(all: readonly ConfigEntry[], { version }: ConfigMap): Iterable<Violation> {
   if (atLeast(version, 'v7.0.0')) return;
   const list = all.find(({ key }) => key === 'schedule.schedulers')?.value;
@@ -125,7 +125,10 @@ function isFoldedLabel({ key, pair, above, value }: ConfigEntry, { deployer }: C
   return deployer === 'tiup' && isOwnLine && value?.kind === 'scalar' && /^labels\.[^.]+\./.test(key);
 }
 
-/** Its keys are numbers in Go, which the decoder cannot fill. TiUP drops a key that is a number in YAML (FlattenMap). */
+/**
+ * Returns true for an entry of `schedule.store-limit` that reaches PD. Its keys are numbers in Go, which PD's decoder
+ * cannot fill. TiUP drops a key that is a number in YAML (FlattenMap).
+ */
 function isStoreLimit({ key, above, pair }: ConfigEntry, config: ConfigMap): boolean {
   const limits = 'schedule.store-limit';
   if (!key.startsWith(`${limits}.`) || above.length > limits.length) return false;

@@ -30,11 +30,11 @@ const messages = {
   label: tr('A store on the same machine says where it is.'),
 };
 
-/** The coarsest level at which the data survives the loss of a place, and PD does not. */
+/** Reports the coarsest level at which the data survives the loss of a domain but PD does not. */
 function byLocation(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (!placedByLabels(cluster, context)) return undefined;
   const members = context.ofRole('pd');
-  // A machine with the majority is a finding of its own, and two members are too few anywhere.
+  // `pd/machine-majority` reports a majority on one machine, and two members are too few in any location.
   if (members.length < 3 || majorityGroup(members, (member) => member.host?.value)) return undefined;
   const { levels, domains } = context.locations;
   for (const index of levels.keys()) {
@@ -84,7 +84,7 @@ function violation(
   };
 }
 
-/** A manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
+/** Reports a manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
 function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const members = context.ofRole('pd').length;
   const sets = podSetsOf(cluster, 'pd');
