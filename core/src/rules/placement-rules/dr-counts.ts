@@ -16,7 +16,7 @@ export const drCounts: Rule = {
     if (mode === undefined || key === undefined) return;
     const rules = globalRules(writtenRules(cluster));
     const voters = rules.filter(({ rule }) => rule.role !== 'learner');
-    // A rule that names no site may put its voters into either.
+    // A rule that names no site may put its voters into either site.
     if (voters.some((rule) => siteOf(rule, key) === undefined)) return;
     for (const { site, replicas } of sitesOf(mode)) {
       const own = voters.filter((rule) => siteOf(rule, key) === site.text);
@@ -52,7 +52,7 @@ function globalRules(rules: readonly WrittenRule[]): WrittenRule[] {
   return rules.filter(({ rule }) => rule.startKey === '' && rule.endKey === '');
 }
 
-/** The one value of the label that the rule's stores have. */
+/** Returns the single value of the label that the rule requires, or undefined if there is not exactly one. */
 function siteOf({ rule }: WrittenRule, key: string): string | undefined {
   const named = rule.labelConstraints.filter(
     (constraint) => constraint.op === 'in' && constraint.key.toLowerCase() === key.toLowerCase(),
