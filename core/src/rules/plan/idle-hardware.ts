@@ -1,11 +1,11 @@
-/** What a plan says of machines, and no answer reads. */
+/** Finds the hardware keys of a plan that are idle, meaning that no answer uses them. */
 
 import type { Template } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
 import { type IdleKey, reasons } from './idle-reasons';
 
-/** Of components that the topology has. A host is described as it is, so only its incomplete disks are told. */
+/** Returns the idle keys of the topology's components. Under `hosts`, only disks without a size are reported. */
 export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
   const ofRoles = [...plan.hardware].flatMap(([name, hardware]): IdleKey[] => {
     const path = ['hardware', name];

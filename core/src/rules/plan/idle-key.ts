@@ -68,9 +68,9 @@ const names: Readonly<Record<string, string>> = {
 interface Facts {
   readonly plan: Plan;
   readonly has: (role: string) => boolean;
-  /** Storage and compute of TiFlash apart, with the data in S3. */
+  /** True if TiFlash has separate Write and Compute Nodes, with its data in S3. */
   readonly hasS3: boolean;
-  /** Some machine has a value for a level of that name. */
+  /** Returns true if the name means the machines, or one of the cluster's label keys. */
   readonly hasLevel: (name: string) => boolean;
 }
 

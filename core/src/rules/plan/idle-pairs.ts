@@ -1,4 +1,4 @@
-/** Keys of a plan that need another key, or give way to one. */
+/** Finds the keys of a plan that have no effect because another key is missing or overrides them. */
 
 import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';

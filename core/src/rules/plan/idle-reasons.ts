@@ -1,14 +1,14 @@
-/** Why a key of a plan changes no answer. */
+/** Lists the reasons why a key of a plan is idle, meaning that it changes no answer. */
 import { type Template, tr } from '../../base/messages/message';
 
-/** It is told only where the plan has the key. */
+/** A key that would have no effect. It is reported only if the plan has it. */
 export interface IdleKey {
-  /** Keys, and places in lists. */
+  /** The keys and list indexes that lead to the key. */
   readonly path: readonly (string | number)[];
   readonly reason: Template;
-  /** The key that the reason names. */
+  /** The other key that the reason mentions. */
   readonly other?: string;
-  /** A key beside it with which it does count. */
+  /** A sibling key whose presence makes this key effective. */
   readonly unless?: string;
 }
 

@@ -1,4 +1,4 @@
-/** The objectives of a plan, judged as far as a keystroke allows. */
+/** Judges the objectives of a plan with the methods that are fast enough for every keystroke. */
 
 import { judgingObjectives, type ObjectiveJudgement } from '../../answers/objectives/objectives';
 import { usualHorizon } from '../../answers/size/count-nodes';
@@ -15,14 +15,14 @@ export interface PlacedJudgement extends ObjectiveJudgement {
   readonly at: Place;
 }
 
-/** Placing the copies of more stores takes too long. */
+/** The most stores for which a sample of Regions is placed. More would take too long. */
 const storesMost = 200;
 
 const judged = remembered((cluster: Description): PlacedJudgement[] => {
   const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
   const quick = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
-  // Only a sample of Regions gives the share that the other commands show.
+  // Only a sample of Regions gives the same share as the other commands.
   const needsSample =
     cluster.stores.length <= storesMost &&
     quick.some(({ objective, status }) => objective === 'survive' && status !== 'met');
@@ -38,7 +38,7 @@ const judged = remembered((cluster: Description): PlacedJudgement[] => {
       : [];
   const found = [...today, ...later].flatMap((one): PlacedJudgement[] => {
     const own = objectives[one.objective]?.at;
-    // Surviving a failure takes the usual reserve, also where the plan names no headroom.
+    // Surviving a failure needs the usual headroom, so report it on `survive` if the plan states no headroom.
     const at =
       own ?? (one.objective === 'headroom' && one.status === 'missed' ? objectives.survive?.at : undefined);
     return at === undefined || one.status === 'met' ? [] : [{ ...one, at }];
@@ -48,14 +48,14 @@ const judged = remembered((cluster: Description): PlacedJudgement[] => {
   );
 });
 
-/** At most one for each line of `objectives`: those that are missed or unknown. */
+/** Returns the objectives that are missed or unknown, at most one for each line of `objectives`. */
 export function openObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {
   return plan === undefined || judgedObjectives.every((name) => plan.objectives[name] === undefined)
     ? []
     : judged(describeCluster(cluster, plan));
 }
 
-/** An objective that holds today can have a finding on its line all the same, about the reserve or about growth. */
+/** Returns the finding on the line of an objective that is met today. Such a finding is about headroom or growth. */
 export function missedBesides(
   cluster: Description,
   { objective, status }: ObjectiveJudgement,

@@ -1,4 +1,4 @@
-/** The plan and an instance's own labels put one machine in two places. */
+/** Reports a machine for which the plan and an instance's own labels give different locations. */
 
 import { tr } from '../../base/messages/message';
 import { statedLabels } from '../../input/formats/operator/domains';
@@ -22,7 +22,7 @@ export const labelConflict: Rule = {
       const name = host?.value ?? id;
       const stated = plan?.hosts.get(name)?.labels ?? [];
       for (const { key, value, valueAt, where } of stated.length === 0 ? [] : labels) {
-        // The plan outranks labels that are only assumed for a Pod.
+        // The plan overrides labels that are only assumed for a Pod.
         if (where === 'scheduling') continue;
         const planned =
           stated.find((label) => label.key.toLowerCase() === key.toLowerCase()) ??

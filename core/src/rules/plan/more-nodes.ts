@@ -1,4 +1,4 @@
-/** The fix that adds the nodes which `size` orders. */
+/** Builds the fix that adds the nodes that `size` asks for. */
 
 import { addNodes } from '../../answers/size/add-nodes';
 import type { Order } from '../../answers/size/order';
@@ -11,21 +11,21 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 
 const title = tr('Add {nodes} to the topology');
 
-/** An order of more comes from a typing mistake, or calls for a new design. */
+/** The most nodes that the fix adds. A larger number suggests a typo or calls for a new design. */
 const nodesMost = 100;
 
 type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present'>;
 
 /**
- * Undefined if no node is missing, or the files cannot take them. The new nodes get example addresses that none of
- * `clusters` has. The fix is offered on the sections of the nodes too.
+ * Returns the fix, or undefined if no node is missing or the files cannot be edited. The new nodes have example
+ * addresses that none of `clusters` uses. The fix is also offered on the sections of those nodes.
  */
 export function moreNodesFix(
   cluster: Description,
   needs: readonly Needed[],
   clusters: readonly Cluster[],
 ): Fix | undefined {
-  // A count that a formula of the plan sets has not been judged.
+  // Skip counts that a formula of the plan sets, because they have not been checked.
   const orders = needs.filter(({ short, because }) => short !== null && because !== null);
   const more = ({ count, present }: Needed) => count.mid - present;
   if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return undefined;

@@ -1,4 +1,4 @@
-/** An objective of the plan that the cluster misses. */
+/** Reports an objective of the plan that the cluster misses. */
 
 import { ordersOf } from '../../answers/size/needs';
 import { tr } from '../../base/messages/message';

@@ -1,4 +1,4 @@
-/** An objective of the plan that cannot be judged. */
+/** Reports an objective of the plan that cannot be judged. */
 
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
@@ -20,7 +20,7 @@ export const objectiveUnknown: Rule = {
       cluster,
       plan,
     )) {
-      // No entry in a file would settle a time.
+      // Skip measurements and time objectives, because no entry in a file would settle them.
       if (
         status !== 'unknown' ||
         missing === undefined ||

@@ -22,7 +22,7 @@ export const oneDisk: Rule = {
     const entry = (...path: string[]) => path.reduce((map, key) => mapAt(map, key), plan?.root);
     const machines = [...byMachine(tikv)].flatMap((stores) => {
       const [{ host, resources }] = stores;
-      // The first entry with a disk counts. The size of a dump outranks it.
+      // The first entry that has a disk applies. A size from a dump overrides it.
       const map = [
         entry('hosts', host?.value ?? ''),
         entry('hardware', 'tikv'),

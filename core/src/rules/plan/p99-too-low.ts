@@ -35,7 +35,7 @@ interface RoundTrip {
   readonly time: Planned<'duration'>;
 }
 
-/** The longest round trip that a majority of voters cannot do without, in data of any class. */
+/** Returns the longest round trip that a majority of voters requires, for any class of data. */
 function roundTrip(described: Description, { network }: Plan): RoundTrip | undefined {
   for (const level of ['region', 'zone', 'host'] as const) {
     const time = network[level];

@@ -1,4 +1,4 @@
-/** What `size` and `survive` find too few of today, where no line of `objectives` reports it. */
+/** Reports components that have too few nodes today, unless a finding on a line of `objectives` already does. */
 
 import { breachesOf } from '../../answers/conditions/breaches';
 import { wantedLosses } from '../../answers/judge/losses';
@@ -38,7 +38,7 @@ const messages = {
   loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
 };
 
-/** Other rules report too few nodes of the other components, where only their number is the reason. */
+/** The components for which this rule reports too little redundancy. Other rules cover the other components. */
 const counted: readonly Component[] = ['tiproxy', 'ticdc'];
 
 /** Returns whether another rule reports that a component lacks a resource. */
@@ -51,7 +51,7 @@ export const tooFewNodes: Rule = {
   check: function* (cluster, context) {
     const { plan, clusters } = context;
     if (plan === undefined || cluster.fragment) return;
-    // A plan that only describes the hardware asks for nothing.
+    // A plan that only describes the hardware has no requirements to check.
     if (
       !asksForSpares(plan) &&
       Object.keys(plan.observed).length === 0 &&
@@ -90,13 +90,13 @@ export const tooFewNodes: Rule = {
   },
 };
 
-/** `size` keeps TiKV's disks below a limit of its own. The rules on disks report only PD's limit, which can be set higher. */
+/** Returns true if the disk rules report TiKV's lack of space. They use PD's limit, which may be above that of `size`. */
 function reachesLowSpace(cluster: Cluster, context: RuleContext): boolean {
   const sized = sizedOf(cluster, context);
   return sized === undefined || !fits(sized) || [...noRoomAfterLoss.check(cluster, context)].length > 0;
 }
 
-/** Counting the nodes takes a search, so a quick look at today's limits comes first. */
+/** Returns true if today's limits suggest a shortage. This quick test avoids the slow search for node counts. */
 function mayLackNodes(cluster: Description, isReported: IsReported): boolean {
   const { demand } = cluster;
   const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), onStatedDisks(demand), {
@@ -116,7 +116,7 @@ function isDue({ component, present, short, because }: Order, isReported: IsRepo
   return because === 'failures' ? counted.includes(component) : !isReported(component, because);
 }
 
-/** Returns a finding for TiFlash and for TiProxy, where a loss that must be survived leaves none that serves. */
+/** Reports TiFlash and TiProxy if a loss that must be survived leaves them unable to serve. */
 function* lostRoles(
   cluster: Cluster,
   plan: Plan,
@@ -153,7 +153,7 @@ function lossOf(described: Description, role: 'tiflash' | 'tiproxy') {
     )[0];
 }
 
-/** Returns the first `SET TIFLASH REPLICA` that does not spread by the level, if TiFlash survives once all of them do. */
+/** Returns the first `SET TIFLASH REPLICA` that does not spread by the level, if spreading all would save TiFlash. */
 function statementToLabel(cluster: Cluster, plan: Plan, level: string): Place | undefined {
   const lacking = statementsInForce(cluster, plan).filter(
     ({ count, labels }) => count > 1 && labels[0]?.text.toLowerCase() !== level.toLowerCase(),

@@ -1,4 +1,4 @@
-/** How a level's domains share the voters of a Region. */
+/** Computes how the voters of a Region are distributed over the domains of a level. */
 
 import { copiesInOne } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
@@ -10,11 +10,11 @@ import type { Description } from '../../model/description/describe';
 
 export interface Voters {
   readonly all: number;
-  /** The most that stand in one domain, as PD spreads them. */
+  /** The most voters that PD places in one domain. */
   readonly inOne: number;
 }
 
-/** The location label that a word of the plan means: `zone` is also `topology.kubernetes.io/zone`, and `az`. */
+/** Returns the location label that a word of the plan means. `zone` also matches `topology.kubernetes.io/zone` and `az`. */
 export function levelNamed(levels: readonly string[], word: string): string | undefined {
   const name = word.toLowerCase();
   const exact = levels.find(
@@ -24,8 +24,8 @@ export function levelNamed(levels: readonly string[], word: string): string | un
 }
 
 /**
- * For each class of data; `level` undefined: by machine. Nothing for classes of which a store has no value for the level:
- * nobody knows where it stands.
+ * Returns the voters of each class of data, by machine if `level` is undefined. A class is omitted if one of its
+ * stores has no value for the level, because that store's location is unknown.
  */
 export function votersBy({ classes, stores }: Description, level: string | undefined): Voters[] {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
