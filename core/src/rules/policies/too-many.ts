@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 
-/** More than these are advised against. */
+/** The most policies that TiDB recommends. */
 const most = 10;
 
 export const tooManyPolicies: Rule = {
