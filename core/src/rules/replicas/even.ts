@@ -19,7 +19,7 @@ export const evenReplicas: Rule = {
   },
 };
 
-/** One copy is never the way out of two: it would be lost with its disk. */
+/** Reports two replicas. The fix never lowers them to one, because a single copy is lost with its disk. */
 function two(at: Place, stores: number): Violation {
   return {
     at,

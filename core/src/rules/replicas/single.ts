@@ -6,7 +6,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-/** Where one copy is asked for: in `max-replicas`, or in `pd/default` if no other rule adds voters to all its keys. */
+/** Returns the place that asks for one copy: `max-replicas`, or `pd/default` if no other rule for all keys adds voters. */
 function singleCopyAt({ replication, placement }: Cluster): Place | undefined {
   const { maxReplicas, enablePlacementRules } = replication;
   if (maxReplicas.value === 1) return maxReplicas.at;

@@ -18,9 +18,9 @@ export const tooFewDomains: Rule = {
     const { domains } = level;
     const held = copiesInOne(domains, replicas);
     if (survivesOne(domains, replicas)) return;
-    // An even number of copies is to blame where one copy less would do.
+    // If one replica less would survive, the even count is the cause, which `replicas/even` reports.
     if (replicas % 2 === 0 && survivesOne(domains, replicas - 1)) return;
-    // Copies that the isolation level never lets PD make are a finding of their own.
+    // If this is the isolation level, `labels/isolation-domains` reports the missing copies.
     if (isolationIndex(cluster, context) === level.index) return;
     const nameOf = (domain: Domain) => domainName(locations, domain);
     const must = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();

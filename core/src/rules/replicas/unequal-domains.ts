@@ -6,7 +6,7 @@ import { type Domain, domainName, domainPlace } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-/** Smaller differences are part of growing a cluster store by store. */
+/** The size ratio above which domains are reported. Smaller differences are normal while a cluster grows. */
 const minReportedRatio = 1.2;
 
 export const unequalDomains: Rule = {
