@@ -41,7 +41,7 @@ export const diskCountedTwice: Rule = {
   },
 };
 
-/** The mount that the plan names for the data; nothing where it names none of them. */
+/** Returns the plan's longest mount path that contains the data directory, or undefined if none does. */
 function mountOf({ node }: Instance, mounts: readonly string[]): string | undefined {
   const dir = dataDirOf({ node });
   if (dir === undefined) return undefined;

@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { sizedOf } from './sized';
 
-/** Disks are ordered within a year; what lies beyond, the lens tells. */
+/** The months that the rule looks ahead. Disks are ordered within a year, and the lens shows later dates. */
 const monthsAhead = 12;
 
 export const lowSpaceAhead: Rule = {

@@ -11,7 +11,7 @@ export const lowSpace: Rule = {
   title: tr('The planned data fill the disks beyond PD’s line'),
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
-    // Of a cluster that runs PD tells how full each store is.
+    // If a dump has the used space, `state/low-space` reports each full store instead.
     if (sized === undefined || sized.subject.measured.usedBytes?.isCounted === true || fits(sized)) return;
     const { described, sheet, print, fillMax } = sized;
     const data = sheet.value('data');

@@ -23,7 +23,7 @@ export const noRoomAfterLoss: Rule = {
   title: tr('The others have no room for what one machine holds'),
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
-    // Where the data do not even fit as it is, another finding says so.
+    // If the data does not fit even without a loss, another rule reports that.
     if (sized === undefined || !fits(sized)) return;
     const { described } = sized;
     const [model] = modelsToJudge(described, 'formulas') ?? [];
@@ -41,7 +41,7 @@ export const noRoomAfterLoss: Rule = {
     const { domain, cause, component } = worst;
     const kind = component === 'tikv' ? 'stores' : component;
     const node = model.where[kind][domain[kind][0] ?? -1];
-    // A better compression, or other sizes of the tables, may leave room.
+    // The finding is uncertain if better compression, or other table sizes, would leave enough room.
     const isSure =
       !(described.areSharesAssumed && cluster.placement !== undefined) &&
       repairAfter(model, [domain], { month: 0, end: 'low' }) !== undefined;

@@ -4,7 +4,7 @@ import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { dataRelated, sizedOf } from './sized';
 
-/** PD carries half a million with ease; from a million on users report slow leaders and late operators. */
+/** The Region count above which users report slow leaders and late operators. PD handles half a million with ease. */
 export const regionsMax = 1_000_000;
 
 export const regionHeartbeats: Rule = {

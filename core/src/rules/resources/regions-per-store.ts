@@ -6,7 +6,7 @@ import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
 import { dataRelated, sizedOf, usageToday } from './sized';
 
-/** Peers on one store, from the largest. */
+/** The thresholds for the number of peers on one store, the largest first. */
 const bands: readonly { readonly above: number; readonly severity: Severity; readonly effect: Template }[] = [
   {
     above: 100_000,

@@ -1,4 +1,4 @@
-/** A cluster and its plan as sizing sees them, worked out once for all rules. */
+/** Computes the sizing of a cluster and its plan once, for all rules. */
 
 import type { Related } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -23,15 +23,15 @@ export interface Sized {
   readonly subject: Subject;
   readonly sheet: Sheet;
   readonly described: Description;
-  /** Share of a disk that PD fills, less what TiKV keeps for itself. */
+  /** The fraction of a disk that PD fills, minus TiKV's own reserve. */
   readonly fillMax: number;
-  /** Sizes as the plan writes them. */
+  /** Formats bytes in the units that the plan uses. */
   readonly print: (bytes: number) => string;
 }
 
 const known = new WeakMap<Cluster, Sized>();
 
-/** Nothing where neither a plan nor a dump says how much data there is. */
+/** Returns the cached sizing, or undefined if neither a plan nor a dump gives the amount of data. */
 export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefined {
   const cached = known.get(cluster);
   if (cached !== undefined && cached.plan === plan) return cached;
@@ -53,12 +53,12 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
   return made;
 }
 
-/** Whether all data finds room with all nodes up, as the judge counts it. True where no disk is known. */
+/** Returns true if all data fits today with all nodes up, or if no disk size is known. */
 export function fits({ described, fillMax }: Sized): boolean {
   return !isFilled(described, fillMax, { month: 0, end: 'mid' });
 }
 
-/** Where the plan says how much data there is; nowhere where PD has counted it. */
+/** Returns the plan's amount of data as a related place. Returns undefined if the amount comes from a dump. */
 export function dataRelated({ plan, subject }: Sized): Related | undefined {
   if (plan === undefined || subject.measured.regions?.isCounted === true) return undefined;
   const { workload, observed, place } = plan;
@@ -66,7 +66,7 @@ export function dataRelated({ plan, subject }: Sized): Related | undefined {
   return related(at, tr('The planned data.'));
 }
 
-/** Today's use of a resource on the busiest node of a component, all nodes up. */
+/** Returns today's use of a resource on the busiest node of a component, with all nodes up. */
 export function usageToday(
   { described }: Sized,
   component: Component,

@@ -4,7 +4,7 @@ import { printBytes } from '../../base/units/print';
 import { regionSplitBytes } from '../../input/config/region-size';
 import type { Rule } from '../rule';
 
-/** What one store takes in by PD's default limit, 15 a minute. */
+/** The Regions that one store can receive in an hour at PD's default store limit of 15 a minute. */
 const regionsAnHour = 15 * 60;
 
 export const storeTooLarge: Rule = {

@@ -4,7 +4,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-/** PD's score makes up for less. */
+/** The largest accepted ratio between disk sizes. PD's score compensates for smaller differences. */
 const spreadMax = 2;
 
 export const unequalDisks: Rule = {

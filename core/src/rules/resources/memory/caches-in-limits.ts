@@ -9,7 +9,7 @@ import { cacheKey, usualCacheShare } from './settings';
 import { shareOut } from './share-out';
 import { memoryShortages } from './shortages';
 
-/** Each typed block cache that is too large for the limit of its process or Pod, with all of its violation but the words. */
+/** Yields each configured block cache that is too large for its process or Pod, as a violation without a template. */
 export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
   for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
     const [{ taker, bytes, ofBytes }] = shortages;

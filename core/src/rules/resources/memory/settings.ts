@@ -1,4 +1,4 @@
-/** The settings that size the memory of a process. */
+/** Names the settings that determine the memory of a process. */
 
 import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
@@ -6,20 +6,20 @@ import { sharedConfig } from '../../../input/config/component-maps';
 import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
 import { defaultCacheShare } from '../../../model/sizing/memory/cache-bytes';
 
-/** Less than any of the servers needs to start. */
+/** A size in bytes below which none of the servers can start. */
 export const memoryLeast = 64 * 2 ** 20;
 
 export const cacheKey = 'storage.block-cache.capacity';
 export const usageLimitKey = 'memory-usage-limit';
 
-/** The key with which a process limits itself. TiDB reads its key only before v6.5. */
+/** The key with which each role limits its own memory. TiDB reads its key only before v6.5. */
 export const limitKeys: Partial<Record<Role, string>> = {
   tikv: usageLimitKey,
   tidb: 'performance.server-memory-quota',
   tiflash: 'profiles.default.max_memory_usage_for_all_queries',
 };
 
-/** The share of its memory that a store takes for the block cache by default. It depends on the engine. */
+/** Returns the fraction of its memory that a store uses for the block cache by default, which depends on the engine. */
 export function usualCacheShare(cluster: Cluster, { config }: Pick<Instance, 'config'>): number {
   const engine = engineIn(asMap(config)) ?? engineIn(sharedConfig(cluster, 'tikv'));
   return defaultCacheShare(isPartitionedEngine(engine));

@@ -1,4 +1,4 @@
-/** The quick fix that shares the memory of machines and Pods out among their processes. */
+/** Builds the quick fix that divides the memory of machines and Pods among their processes. */
 
 import { usualHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
@@ -29,19 +29,22 @@ const titles = {
   alone: tr('Fit the settings to the memory'),
 };
 
-/** What the processes of a machine get together. The first is the default of one alone; small machines need another. */
+/**
+ * The fractions of a machine to try for all its processes. The first is one process's default; small machines need
+ * others.
+ */
 const machineShares = [0.8, 0.9, 0.65, 0.5];
 
-/** What a process allows itself by default, of the memory that it sees. */
+/** The default memory limit of a process, as a fraction of the memory that it sees. */
 const usualShares = { tikv: 0.75, others: 0.8 };
 
-/** With `partitioned-raft-kv`, TiKV's limit also follows its write buffers, which take this share of its memory. */
+/** With `partitioned-raft-kv`, TiKV's limit also depends on its write buffers, which take this fraction of its memory. */
 const [buffersKey, buffersShare] = ['rocksdb.write-buffer-limit', 0.2];
 
-/** A smaller cache or limit makes the budget hold, but not the cluster work. */
+/** The smallest size that the fix writes. A smaller cache or limit would fit the budget, but would not work. */
 const leastBytes = 256 * 2 ** 20;
 
-/** Lowers caches and limits. It has no edits unless the changed files make these budgets `ok`, and no other worse. */
+/** Returns a fix that lowers caches and limits. It has no edits unless they mend these budgets and worsen no other. */
 export function shareOut(
   cluster: Cluster,
   { plan, tryEdits }: RuleContext,
@@ -51,7 +54,7 @@ export function shareOut(
   const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
   const makeEdits = (): readonly Edit[] => {
     const [{ typed }] = shortages;
-    // A line that machines share is mended for all of them, also where another finding names the shortage.
+    // A shared setting must fit all machines that use it, including those that another finding reports.
     const readsLine = (instance: Instance) =>
       typed !== undefined && typedSetting(cluster, instance, cacheKey) === typed;
     const sharing = idleMemoryBudgets(cluster, plan).filter(
@@ -60,7 +63,7 @@ export function shareOut(
     const scopes = new Set([...shortages.map(({ budget }) => budget), ...sharing].map(({ scope }) => scope));
     const before = memoryBudgetsOf(describeCluster(cluster, plan), usualHorizon);
     const statuses = new Map(before.map(({ scope, status }) => [scope, status]));
-    // Of a machine whose memory is unknown, only the limits of its processes can be judged.
+    // If a machine's memory is unknown, only the limits of its processes can be judged.
     const holds = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
       status === 'ok' ||
       (scopes.has(scope) ? totalBytes === null && excesses.length === 0 : status === statuses.get(scope));
@@ -77,7 +80,7 @@ export function shareOut(
   return [deferredFix(isShared ? titles.shared : titles.alone, makeEdits)];
 }
 
-/** Processes with a limit get equal parts of what the others leave. One that asks for less keeps its settings. */
+/** Divides the memory left by unlimited processes equally among the limited ones. No process's limit is raised. */
 function sizesOn(
   cluster: Cluster,
   { totalBytes, processes, tenants }: MemoryBudget,
@@ -95,7 +98,7 @@ function sizesOn(
   return limited.flatMap((taker, at) => sizesOf(cluster, taker, parts[at] ?? 0));
 }
 
-/** The settings that keep a process within `bytes`. */
+/** Returns the settings that keep a process within `bytes`. */
 function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSize[] {
   const { instance, needs } = taker;
   const lower = (key: string, to: number, from = needs.limitBytes ?? Number.POSITIVE_INFINITY) =>
@@ -116,7 +119,7 @@ function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSi
         : []),
     ];
   }
-  // Since v6.5, TiDB's own limit is set by SQL. A file can only change the memory that it sees.
+  // Since v6.5, TiDB's own limit is set by SQL. A file can only limit the memory that the process sees.
   if (instance.role === 'tidb' && atLeast(judgedBy(cluster, 'tidb').version, 'v6.5.0'))
     return lower(processLimit, bytes).map((size) => ({ ...size, bytes: bytes / usualShares.others }));
   const key = limitKeys[instance.role];

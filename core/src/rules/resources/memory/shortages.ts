@@ -1,4 +1,4 @@
-/** The excesses of the memory budgets, each with the line that was typed. */
+/** Turns the excesses of the memory budgets into shortages, each with the setting that causes it. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Place } from '../../../base/text/tree/node';
@@ -17,18 +17,18 @@ import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings
 import { typedSetting } from '../../settings';
 import { cacheKey, limitKeys, memoryLeast, usageLimitKey } from './settings';
 
-/** A block cache is too large for its process's limit, the caches are for their machine, or the processes are as a whole. */
+/** What is too large: a block cache for its process's limit, all caches for their machine, or the processes together. */
 type Topic = 'cache-in-limit' | 'caches' | 'processes';
 
 export interface MemoryShortage extends BudgetExcess {
   readonly topic: Topic;
-  /** The process that takes most, or that is beyond its own limit. */
+  /** The process that uses the most memory, or that exceeds its own limit. */
   readonly taker: BudgetedProcess;
-  /** The setting that decides for that process. Absent where defaults do. */
+  /** The place of the setting that determines that process's memory. Undefined if defaults determine it. */
   readonly typed: Place | undefined;
 }
 
-/** Returns the shortages that one rule reports, in groups with the same typed line. The worst of a group is first. */
+/** Returns the shortages of one topic, grouped by the setting that causes them. Each group starts with its worst. */
 export function memoryShortages(cluster: Cluster, plan: Plan | undefined, topic: Topic) {
   const isKnown = cluster.instances.some(({ resources }) => resources.memoryBytes !== undefined);
   const own = (isKnown ? idleMemoryBudgets(cluster, plan) : [])
@@ -63,7 +63,7 @@ function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Pl
   return settings.find(Boolean) || (capBytes === undefined ? undefined : instance.resources.memoryBytes?.at);
 }
 
-/** `k8s/resource-unit` reports a Pod of a few bytes, and `resources/usage-limit` a limit that TiKV refuses. */
+/** Returns true if `k8s/resource-unit` (a tiny Pod) or `resources/usage-limit` (a rejected limit) reports the shortage. */
 function hasOwnRule(cluster: Cluster, { taker: { instance, needs }, ofBytes }: MemoryShortage): boolean {
   if (cluster.kubernetes !== undefined && ofBytes < memoryLeast) return true;
   const isAbove =

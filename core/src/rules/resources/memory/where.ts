@@ -8,7 +8,7 @@ const messages = {
   tenants: tr('{where}, counting other clusters'),
 };
 
-/** The machines or Pods for which the figures of the first shortage hold: `10.0.1.3`, `9 machines`. */
+/** Names the machines or Pods that the first shortage's figures apply to, such as `10.0.1.3` or `9 machines`. */
 export function whereOf(shortages: readonly [MemoryShortage, ...MemoryShortage[]]): Message | string {
   const [{ budget, taker, bytes, ofBytes }] = shortages;
   const { scope, tenants } = budget;

@@ -1,4 +1,4 @@
-/** Writes sizes of memory into a TiUP topology or a manifest, in as few places as will do. */
+/** Writes memory sizes into a TiUP topology or a manifest, in as few places as possible. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Edit } from '../../../base/findings/finding';
@@ -12,7 +12,7 @@ import { tomlHostOf } from '../../../input/formats/operator/config/config';
 import { setAllShared } from '../../set-shared';
 import { isTiUP } from '../../settings';
 
-/** A key of the instance's configuration, or `processLimit`. */
+/** A new size for a setting. `key` is a key of the instance's configuration, or `processLimit`. */
 export interface NewSize {
   readonly instance: Instance;
   readonly key: string;
@@ -24,7 +24,10 @@ export const processLimit = 'memory_limit';
 
 type Sizes = readonly [NewSize, ...NewSize[]];
 
-/** A size goes to `server_configs` where all instances that read it there get the same. Else it goes to each instance. */
+/**
+ * Returns the edits. A size goes into `server_configs` if all instances that inherit it need the same value, and
+ * otherwise into each instance.
+ */
 export function writeSizes(cluster: Cluster, sizes: readonly NewSize[]): Edit[] {
   const root = asMap(cluster.root);
   const inherited = sizes.filter(({ instance, key }) => key !== processLimit && !ownValue(instance, key));
@@ -59,12 +62,12 @@ function ownValue(instance: Instance, key: string) {
   return asScalar(findPath(mapOf(instance, key), key)?.value);
 }
 
-/** Returns the node that holds a setting, or would hold it. The Pods of one set share it. */
+/** Returns the YAML node that holds a setting, or would hold it. The Pods of one set share that node. */
 function homeOf({ instance, key }: NewSize) {
   return ownValue(instance, key) ?? mapOf(instance, key) ?? instance.node;
 }
 
-/** Each key gets the smallest of its sizes. */
+/** Returns the edits for one instance or set of Pods. If a key has several sizes, the smallest is written. */
 function writeOwn(cluster: Cluster, sizes: Sizes): readonly Edit[] {
   const [{ instance, key }] = sizes;
   const [map, old] = [mapOf(instance, key), ownValue(instance, key)];
@@ -79,14 +82,14 @@ function writeOwn(cluster: Cluster, sizes: Sizes): readonly Edit[] {
   return Object.entries(values).flatMap(([path, value]) => {
     if (toml !== undefined) return setTomlValue(toml, path.split('.'), value);
     if (old !== undefined) return replaceScalar(old, value);
-    // In the maps of a manifest a dot does not stand for a section.
+    // In a manifest's map, a dot does not separate sections.
     return isTiUP(cluster) ? insertKey(map, path, value) : setPath(map, path.split('.'), value);
   });
 }
 
 const [mib, gib] = [2 ** 20, 2 ** 30];
 
-/** Rounded down, as systemd, TiKV or the others read it. */
+/** Rounds a size down and formats it for its reader: `16G` for systemd, `16GiB` for TiKV, and bytes for the others. */
 function textOf({ instance, key, bytes }: NewSize): string | number {
   const step = bytes >= 8 * gib ? gib : 64 * mib;
   const whole = Math.floor((bytes + 1) / step) * step;
