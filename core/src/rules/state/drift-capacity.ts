@@ -3,7 +3,7 @@ import { printBytes } from '../../base/units/print';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-/** File systems keep some of a disk for themselves: less than this is no difference. */
+/** The relative difference that is ignored, because file systems reserve part of a disk. */
 const tolerance = 0.1;
 
 export const driftCapacity: Rule = {

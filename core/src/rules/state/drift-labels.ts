@@ -10,7 +10,7 @@ export const driftLabels: Rule = {
   severity: 'warning',
   title: tr('A store has other labels than the file says'),
   check: function* ({ instances, running, kubernetes }) {
-    // On Kubernetes labels come from the nodes, and the file has none.
+    // On Kubernetes, labels come from the Nodes, and the file has none.
     if (running === undefined || kubernetes !== undefined) return;
     if (standingsOf(running.written).storeLabels === 'unknown') return;
     for (const [index, written] of running.written.instances.entries()) {

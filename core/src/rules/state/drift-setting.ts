@@ -27,7 +27,7 @@ export const driftSetting: Rule = {
         yield* writtenOtherwise(setting, now, map);
       }
     }
-    // An imported file does not claim that the settings which it lacks have their defaults.
+    // An imported file may omit settings because they are unknown, not because they have their defaults.
     if (standingsOf(written).replicas !== 'unknown')
       yield* leftToDefaults(cluster, written.replication, config);
   },
@@ -51,7 +51,7 @@ function* writtenOtherwise({ entry, key }: Setting, now: YamlNode, map: ConfigMa
   };
 }
 
-/** `config set` knows the keys of these two sections without them. */
+/** Returns a key's name for `pd-ctl config set`, which omits the sections `replication` and `schedule`. */
 function commandName(key: string): string {
   return key.replace(/^(?:replication|schedule)\./, '');
 }

@@ -13,12 +13,12 @@ export const driftVersion: Rule = {
   check: function* (cluster) {
     const { running, version: said } = cluster;
     if (running === undefined || said.origin === 'default' || parseVersion(said.value) === undefined) return;
-    // No file gave the version. Stores differ during an upgrade.
+    // The version came from the dump, not from a file, and stores differ during an upgrade.
     if (said.origin === 'state') return;
     const newer = [...running.storeOf.values()].find((store) => isNewer(store, said.value));
     if (newer === undefined) return;
     const found = `v${newer.version?.replace(/^v/, '')}`;
-    // The version may stand within a comment, behind `version=`.
+    // Replace only the word, because the version may be inside a comment, after `version=`.
     const edits = said.at === undefined ? [] : [replaceWord(said.at, said.value, found)];
     yield {
       at: said.at ?? sectionKey(cluster, 'tikv'),
@@ -32,7 +32,7 @@ export const driftVersion: Rule = {
   },
 };
 
-/** By a minor version: a patch of the same line may be a slip. */
+/** Returns true if the store runs a newer major or minor version. A different patch version is ignored. */
 function isNewer({ version }: RunningStore, text: string): boolean {
   const [found, stated] = [parseVersion(version ?? ''), parseVersion(text)];
   if (version === undefined || found === undefined || stated === undefined) return false;

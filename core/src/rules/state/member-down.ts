@@ -8,7 +8,7 @@ export const memberDown: Rule = {
   severity: 'warning',
   title: tr('A PD member is down'),
   check: function* (cluster, { plan }) {
-    // Without a majority no member can be replaced, and `state/offline-now` names them all.
+    // Without a majority no member can be replaced, and `state/offline-now` names all members that are down.
     if (outageIn(cluster, plan)?.members.length) return;
     for (const member of cluster.running?.state.members ?? []) {
       if (member.isHealthy !== false) continue;

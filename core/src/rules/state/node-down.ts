@@ -20,7 +20,7 @@ export const nodeDown: Rule = {
   check: function* (cluster, { plan }) {
     const { shown, running } = cluster;
     if (!shown?.states.size && running?.state.members === undefined) return;
-    // `state/offline-now` names the nodes that an outage waits for.
+    // `state/offline-now` already names the nodes that cause an outage.
     const { members = [], stores = [] } = outageIn(cluster, plan) ?? {};
     const awaited = new Set([...members, ...stores].map(({ id }) => id));
     for (const instance of cluster.instances) {
@@ -32,11 +32,11 @@ export const nodeDown: Rule = {
           ? ({ state: 'Down', word: 'Down', at: member.at } as const)
           : shown?.states.get(id);
       if (found === undefined || !isDownState(found.state) || running?.absent.has(instance)) continue;
-      // What the dump of the stores shows too is told by `state/store-not-up`.
+      // If the dump of the stores shows the same state, `state/store-not-up` reports it.
       if (!isWorse(found.state, running?.storeOf.get(instance)?.state)) continue;
       const isComment = found.at.block.path === head.block.path;
       yield {
-        // All Pods of a component have one line, and each has its own comment.
+        // All Pods of a component share one line, so point to the Pod's own comment.
         at: isComment && instance.host === undefined ? found.at : head,
         template: messages.down,
         args: { program: roleName(role), id, word: found.word },

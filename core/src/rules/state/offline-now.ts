@@ -36,7 +36,7 @@ export const offlineNow: Rule = {
   },
 };
 
-/** The outage that the cluster is in. A cluster whose nodes are all up is not described for it. */
+/** Returns the cluster's current outage, or undefined. If all nodes are up, it skips the slow `describeCluster`. */
 export function outageIn(cluster: Cluster, plan: Plan | undefined): OutageNow | undefined {
   const { running, shown, instances } = cluster;
   if (running === undefined && !shown?.states.size) return undefined;

@@ -25,7 +25,7 @@ export const storeNotUp: Rule = {
       const store = running?.storeOf.get(instance);
       const state = shownStateOf(cluster, instance);
       const dumped = store?.state === state ? store : undefined;
-      // That other output shows a node as down is told by `state/node-down`.
+      // `state/node-down` reports a node that only other output, not the dump of the stores, shows as down.
       if (dumped === undefined && state !== 'Offline') continue;
       const isStuck = state === 'Offline' && isTiKV(instance) && up.length < copies;
       const note = awaited.has(instance.id) ? inOutage : isStuck ? stuck : messages[state];
@@ -52,7 +52,7 @@ interface StateMessage {
   readonly template: Template;
 }
 
-/** PD takes no copy off it before another store has one. */
+/** The message for a store that cannot leave, because PD removes a copy only after another store has one. */
 const stuck: StateMessage = {
   severity: 'warning',
   template: tr(
