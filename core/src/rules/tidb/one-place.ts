@@ -34,13 +34,13 @@ const messages = {
   other: tr('{server} is there too.'),
 };
 
-/** Returns how many machines the stores are on. Those without an address count as one more. */
+/** Returns how many machines the stores are on. All stores without an address together count as one more. */
 function machineCount(stores: readonly Instance[]): number {
   const machines = byMachine(stores).length;
   return stores.every(({ host }) => host !== undefined) ? machines : machines + 1;
 }
 
-/** Whether `objectives.survive` covers the failure that the finding is about. */
+/** Returns true if `objectives.survive` covers the failure that the violation is about. */
 function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {
   if (survive === undefined || survive.unit === 'nothing') return false;
   if (survive.unit === 'process') return context.ofRole('tidb').length === 1;

@@ -38,13 +38,13 @@ export const zoneLabel: Rule = {
   },
 };
 
-/** What the TiDB itself says; where the plan places it, the process does not know. */
+/** Returns a TiDB's own `zone` label. A label from the plan does not count, because the process cannot see it. */
 function ownZone(server: Instance): Label | undefined {
   const label = labelOf(server, 'zone');
   return label?.where === 'plan' ? undefined : label;
 }
 
-/** The plan wants reads from the nearest copy. */
+/** Returns the plan's replica-read setting if it asks for reads from the closest copy. */
 function closestRead({ replicaRead }: Cluster): Cluster['replicaRead'] {
   return replicaRead?.value.startsWith('closest') === true ? replicaRead : undefined;
 }
