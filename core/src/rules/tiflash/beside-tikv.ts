@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { diskOf } from '../tiup/disks';
 
-/** A cluster on one or two machines is for trials. */
+/** The fewest machines for which the rule applies. A cluster on one or two machines is a trial. */
 const machinesLeast = 3;
 
 export const besideTiKV: Rule = {
@@ -34,12 +34,12 @@ export const besideTiKV: Rule = {
   },
 };
 
-/** Whoever sets limits has thought of it. */
+/** Returns true if the instance has `resource_control`, which shows that the sharing is deliberate. */
 function hasLimits({ node }: Instance): boolean {
   return find(asMap(node), 'resource_control') !== undefined;
 }
 
-/** `/data1`, where both write that they keep their data there. */
+/** Returns the top-level directory, such as `/data1`, if the `data_dir` of both instances is under it. */
 function commonDisk(one: Instance, other: Instance): string | undefined {
   const [a, b] = [one, other].map(dataDirOf);
   if (a === undefined || b === undefined || !a.startsWith('/')) return undefined;

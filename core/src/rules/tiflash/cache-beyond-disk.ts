@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 import { typedSetting } from '../settings';
 import { disaggregatedNodes } from './disaggregation';
 
-/** What a cache may take of its disk, so that logs and spilled data have room. */
+/** The fraction of its disk that the fix gives a cache, so that logs and spilled data have room. */
 const shareMax = 0.9;
 
 const capacity = 'storage.remote.cache.capacity';

@@ -41,7 +41,7 @@ export const dirsVsClaims: Rule = {
   },
 };
 
-/** Claims that no directory is on, where the directories are said: by themselves they are on all claims. */
+/** Reports claims that no configured directory uses. Without `storage.main.dir`, TiFlash uses all claims. */
 function* unusedClaims(config: MapNode | undefined, claims: readonly Item[]): Iterable<Violation> {
   const [main] = directories(config, 'storage.main.dir');
   if (main === undefined) return;
@@ -69,7 +69,7 @@ function directories(config: MapNode | undefined, key: string): ScalarNode[] {
   });
 }
 
-/** Volumes that the manifest mounts by itself. */
+/** Returns the mount paths of `additionalVolumeMounts`. */
 function moreMounts(component: MapNode): string[] {
   const mounts = itemsAt(component, 'additionalVolumeMounts');
   return mounts.flatMap((mount) => {

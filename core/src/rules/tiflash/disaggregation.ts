@@ -1,4 +1,4 @@
-/** TiFlash nodes by their part in the disaggregated architecture, and what they take from S3. */
+/** Classifies TiFlash nodes as coupled, Write or Compute Nodes, and looks up their settings. */
 
 import { nearest } from '../../base/findings/nearest';
 import type { Pair, ScalarNode } from '../../base/text/tree/node';
@@ -6,7 +6,7 @@ import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster
 import type { RuleContext } from '../context';
 import { isTiUP, settingOf, typedSetting } from '../settings';
 
-/** Words of `flash.disaggregated_mode`; `tiflash_storage` is an older name of the Write Node. */
+/** The values of `flash.disaggregated_mode`. `tiflash_storage` is an older name of the Write Node. */
 export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
   ['tiflash_write', 'write'],
   ['tiflash_storage', 'write'],
@@ -16,13 +16,11 @@ export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
 export interface TiFlashNode {
   readonly instance: Instance;
   readonly mode: TiFlashMode;
-  /** The word that gives it its mode; a coupled node has none. */
+  /** The value of `flash.disaggregated_mode`. Undefined for a coupled node. */
   readonly modeNode: ScalarNode | undefined;
 }
 
-/**
- * All TiFlash nodes. A misspelt mode counts as what was meant; a node of any other unknown mode is left out.
- */
+/** Returns the TiFlash nodes. A misspelt mode counts as the intended one. Nodes with other unknown modes are omitted. */
 export function tiflashNodes(cluster: Cluster, context: RuleContext): readonly TiFlashNode[] {
   return context.ofRole('tiflash').flatMap((instance): TiFlashNode[] => {
     const modeNode = typedSetting(cluster, instance, 'flash.disaggregated_mode');
@@ -34,24 +32,24 @@ export function tiflashNodes(cluster: Cluster, context: RuleContext): readonly T
   });
 }
 
-/** The Write and Compute Nodes. */
+/** Returns the Write and Compute Nodes. */
 export function disaggregatedNodes(cluster: Cluster, context: RuleContext): readonly TiFlashNode[] {
   return tiflashNodes(cluster, context).filter(({ mode }) => mode !== 'coupled');
 }
 
-/** Returns a setting of several nodes. One that they share in `server_configs` is listed once. */
+/** Returns the entries of a setting on several nodes. An entry that they share in `server_configs` is listed once. */
 export function placesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Pair[] {
   return [...new Set(nodes.flatMap(({ instance }) => settingOf(cluster, instance, path)?.pair ?? []))];
 }
 
-/** Returns where the first Write or Compute Node of a TiUP topology has its mode, if no node has the mode `wanted`. */
+/** Returns the mode value of a TiUP topology's first Write or Compute Node, if no node has the mode `wanted`. */
 export function placeWithout(
   wanted: TiFlashMode,
   cluster: Cluster,
   context: RuleContext,
 ): ScalarNode | undefined {
   const nodes = tiflashNodes(cluster, context);
-  // A node whose mode means nothing may be the one that is missing.
+  // A node with an unknown mode may be the one that seems to be missing.
   if (!isTiUP(cluster) || nodes.length < context.ofRole('tiflash').length) return undefined;
   if (nodes.some(({ mode }) => mode === wanted)) return undefined;
   return nodes.find(({ mode }) => mode !== 'coupled')?.modeNode;

@@ -4,7 +4,7 @@ import type { Table } from '../../input/formats/plan/plan';
 import { withStatedReplicas } from '../../model/description/tiflash/replicas';
 import type { Rule } from '../rule';
 
-/** More replicated tables than this are beyond what TiDB’s documentation advises. */
+/** The most tables with TiFlash replicas that TiDB's documentation advises. */
 const tablesMax = 1000;
 
 export const manyTables: Rule = {

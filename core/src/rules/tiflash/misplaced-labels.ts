@@ -17,7 +17,7 @@ export const misplacedLabels: Rule = {
     if (!isTiUP(cluster)) return;
     const seen = new Set<Label['valueAt']>();
     for (const instance of context.ofRole('tiflash')) {
-      // What `server_configs` misplaces for all of them is told once.
+      // Labels that are misplaced in `server_configs` apply to all nodes, so report them only once.
       const labels = instance.misplacedLabels.filter(({ valueAt }) => !seen.has(valueAt));
       for (const { valueAt } of labels) seen.add(valueAt);
       const [first, ...others] = labels;
@@ -44,7 +44,7 @@ const messages = {
   ),
 };
 
-/** Where `config` holds nothing but the labels, its name is all that is wrong. */
+/** Returns a fix that moves the labels to `learner_config`. If `config` holds only the labels, it is renamed. */
 function moved(instance: Instance): Fix[] {
   const { node, misplacedLabels, labels } = instance;
   if (node?.kind !== 'map' || labels.length > 0) return [];

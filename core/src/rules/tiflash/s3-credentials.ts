@@ -36,15 +36,13 @@ export const s3Credentials: Rule = {
   },
 };
 
-/** A value that could be a secret: placeholders and templates are none. */
+/** Returns true if the value could be a real secret, and is not empty, a placeholder or a template. */
 function isWritten(pair: Pair): boolean {
   const scalar = asScalar(pair.value);
   return scalar !== undefined && scalar.text !== '' && !scalar.template && !/[{}<>]/.test(scalar.text);
 }
 
-/**
- * Only in TiUP’s maps, where each pair stands by itself: TOML in a manifest has other rules for its lines.
- */
+/** Returns edits that remove the pairs from TiUP's block maps. There are none for a manifest, or if a map would be empty. */
 function removals(cluster: Cluster, context: RuleContext, pairs: readonly Pair[]): Edit[] {
   if (onKubernetes(cluster)) return [];
   const roots = configMaps(cluster, context, 'tiflash');
@@ -58,7 +56,7 @@ function removals(cluster: Cluster, context: RuleContext, pairs: readonly Pair[]
   return edits;
 }
 
-/** The map that holds a pair, at any depth. */
+/** Returns the map that holds a pair, at any depth. */
 function holderOf(map: MapNode, pair: Pair): MapNode | undefined {
   if (map.pairs.includes(pair)) return map;
   for (const { value } of map.pairs) {

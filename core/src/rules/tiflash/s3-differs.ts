@@ -62,7 +62,7 @@ function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string)
   });
 }
 
-/** Slashes at the ends do not count: `/shop/` is `/shop`. */
+/** Removes leading and trailing slashes, so that `/shop/` equals `/shop`. */
 function normal(text: string): string {
   return text.replace(/^\/+|\/+$/g, '');
 }

@@ -39,7 +39,7 @@ const messages = {
   ),
 };
 
-/** Inside the quotes, where there are any. */
+/** Returns a fix that inserts the scheme, inside the quotes if the value has any. */
 function withScheme(scalar: ScalarNode, scheme: string): Fix[] {
   const from = scalar.from + (scalar.style === 'plain' ? 0 : 1);
   const edit = { at: { block: scalar.block, from, to: from }, newText: `${scheme}://` };

@@ -32,10 +32,10 @@ export const s3SharedRoot: Rule = {
 };
 
 interface S3Place {
-  /** Endpoint and bucket. */
+  /** The endpoint and the bucket. */
   readonly service: string;
   readonly bucket: string;
-  /** With a slash at the end, so that `/shop` is no part of `/shop-2`. */
+  /** The root with a trailing slash, so that `/shop` is not a prefix of `/shop-2`. */
   readonly root: string;
   readonly at: ScalarNode;
 }
@@ -59,7 +59,7 @@ function placeOf(of: Cluster, context: RuleContext): S3Place | undefined {
   };
 }
 
-/** Two files on one cluster: a topology and its `meta.yaml`, an old and a new version. */
+/** Returns true if two files describe one cluster, such as a topology and its `meta.yaml`, or an old and a new version. */
 function isSameCluster(a: Cluster, b: Cluster): boolean {
   const onKubernetes = a.kubernetes !== undefined && b.kubernetes !== undefined;
   if (onKubernetes) return a.name === b.name && a.kubernetes?.namespace === b.kubernetes?.namespace;

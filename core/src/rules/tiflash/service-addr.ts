@@ -47,7 +47,7 @@ const messages = {
   ),
 };
 
-/** Where the pair is a line by itself, as in a literal block. */
+/** Returns a fix that removes the pair, if it is on a line by itself, as in a literal block. */
 function withoutLine(pair: Pair): Fix[] {
   const { block, from, to } = pair;
   const start = block.text.lastIndexOf('\n', from - 1) + 1;

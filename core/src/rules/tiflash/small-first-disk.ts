@@ -9,7 +9,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from '../tiup/instances';
 
-/** Of all that a node has: what TiDB’s hardware requirements ask of the first disk. */
+/** The least size of the first disk, as a fraction of all disks of a node. Source: TiDB's hardware requirements. */
 const shareMin = 0.1;
 
 export const smallFirstDisk: Rule = {
@@ -40,10 +40,10 @@ export const smallFirstDisk: Rule = {
   },
 };
 
-/** The disk of each directory, in their order; nothing where the plan does not name one for each, or two share one. */
+/** Returns the planned disk of each data directory. Returns undefined if one has no disk, or if two share a disk. */
 function disksUnder(instance: EffectiveInstance, plan: Plan): readonly Disk[] | undefined {
   const dirs = textOf(instance.values, 'data_dir').split(',');
-  // As in sizing: the machine's own disks, else those of its component, else those of all.
+  // As in sizing, use the machine's own disks, or else those of its component, or else the default ones.
   const levels = [
     plan.hosts.get(hostOf(instance)),
     plan.hardware.get('tiflash'),

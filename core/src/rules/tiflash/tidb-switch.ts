@@ -20,7 +20,7 @@ export const tidbSwitch: Rule = {
   check: function* (cluster, context) {
     const nodes = tiflashNodes(cluster, context);
     const node = nodes.find(({ modeNode }) => modeNode !== undefined);
-    // Both kinds at once, and a setting in the wrong place, are findings of their own.
+    // Other rules report a setting in the wrong place, and a mix of coupled and disaggregated nodes.
     if (nodes.length === 0 || isMisplaced(cluster)) return;
     if (node === undefined) yield* switchedOn(cluster, context);
     else if (nodes.every(({ mode }) => mode !== 'coupled')) {
@@ -46,7 +46,7 @@ const messages = {
   unset: tr('Set disaggregated-tiflash: false'),
 };
 
-/** Every setting that is not true, each place once; at TiDB’s section where there is none. */
+/** Reports each place at which the setting is not true, or TiDB's section if the setting is missing. */
 function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violation> {
   const servers = context.ofRole('tidb');
   const seen = new Set<unknown>();
@@ -81,7 +81,7 @@ function setting(cluster: Cluster): Fix[] {
   return safeFix(messages.set, {}, setShared(root, 'tidb', [key], true));
 }
 
-/** `tidb:` beside `server_configs`, or the key beside `tidb:`: TiUP refuses the file, which is told there. */
+/** Returns true if the key is at a wrong level of the topology. TiUP rejects such a file, which another finding reports. */
 function isMisplaced(cluster: Cluster): boolean {
   const root = asMap(cluster.root);
   const configs = mapAt(root, 'server_configs');
