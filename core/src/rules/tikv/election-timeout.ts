@@ -6,8 +6,8 @@ import type { Rule } from '../rule';
 import { findSetting, settingOf, typedSetting } from '../settings';
 
 /**
- * The documentation raises it to 50–60 ticks of a second for a distant store; more than a minute is no
- * election.
+ * The timeout in seconds above which the rule reports. The documentation uses 50–60 one-second ticks for a distant
+ * store.
  */
 const minReportedSeconds = 60;
 

@@ -17,7 +17,7 @@ export const logsOnDataDisk: Rule = {
   perPlace: ['store'],
   check: function* (cluster, context) {
     if (limits.some((key) => isLimited(cluster, context, key))) return;
-    // Machines are alike, mostly: the first tells of all.
+    // Machines are usually alike, so report only the first.
     for (const found of ofInstances(instancesOf(cluster, context))) {
       yield found;
       return;

@@ -17,7 +17,7 @@ export const numaNode: Rule = {
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || bindings(context.tikv, '', bindingOf).every(({ length }) => length === 0)) return;
     for (const instances of context.byHost.all) {
-      // Alone on its machine it crowds nobody, and whether there is such a node only a plan knows.
+      // A single instance cannot crowd a NUMA node, and only a plan can show that its node does not exist.
       if (instances.length === 1 && instances[0]?.resources.numaNodes === undefined) continue;
       yield* onMachine(instances);
     }
@@ -36,7 +36,7 @@ interface Bound {
   readonly nodes: readonly number[];
 }
 
-/** None or one. */
+/** Returns a TiKV's NUMA binding as a list of one item, or an empty list. */
 function bindingOf(store: Instance): readonly Bound[] {
   const at = store.role === 'tikv' ? writtenIn(asMap(store.node), 'numa_node') : undefined;
   const nodes = at === undefined ? [] : nodesOf(at.text.trim());
@@ -45,10 +45,10 @@ function bindingOf(store: Instance): readonly Bound[] {
 
 const bindings = rememberedEach<Instance, readonly Bound[]>();
 
-/** Shared by the many that are bound to none. */
+/** An empty list that the instances without a binding share. */
 const unbound: readonly Bound[] = [];
 
-/** Lists and ranges are as `numactl` takes them: `0,1`, `0-1`. */
+/** Parses NUMA node numbers in the syntax of `numactl`, such as `0,1` or `0-1`. */
 function nodesOf(text: string): readonly number[] {
   if (!/^\d+(?:[-,]\d+)*$/.test(text)) return [];
   return text.split(',').flatMap((part) => {
@@ -71,7 +71,7 @@ function* missing(bound: readonly Bound[]): Iterable<Violation> {
   }
 }
 
-/** Only where each is bound to one node; a machine with one node alone can do no better. */
+/** Reports uneven bindings if each store is bound to one NUMA node. A machine with only one node is skipped. */
 function crowded(bound: readonly Bound[]): Violation | undefined {
   const [first] = bound;
   if (first === undefined || bound.length < 2 || bound.some(({ nodes }) => nodes.length > 1))

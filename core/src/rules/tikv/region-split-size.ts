@@ -8,7 +8,7 @@ import { findSetting } from '../settings';
 const mib = 1024 ** 2;
 const gib = 1024 * mib;
 
-/** From the largest. */
+/** The thresholds for the Region size, the largest first. */
 const bands: readonly { readonly above: number; readonly severity: Severity; readonly template: Template }[] =
   [
     {

@@ -9,7 +9,7 @@ import type { Rule, Violation } from '../rule';
 import { isTiUP, typedSetting } from '../settings';
 
 const key = 'readpool.unified.max-thread-count';
-/** What TiKV takes of the machine's cores, and what the documentation leaves to all of its TiKV together. */
+/** TiKV's default read threads as a fraction of the cores. The documentation gives all TiKV of a machine the same share. */
 const share = 0.8;
 const least = 4;
 
@@ -29,12 +29,12 @@ export const sharedReadPool: Rule = {
       machines++;
       first ??= found;
     }
-    // The machines are alike, mostly: one finding tells of all.
+    // Machines are usually alike, so one finding covers all of them.
     if (first !== undefined) yield { ...first, args: { ...first.args, machines } };
   },
 };
 
-/** A quota in `resource_control` and a NUMA node leave a process fewer cores than the machine has. */
+/** Returns true unless a quota in `resource_control` or a NUMA binding limits the cores of the process. */
 function seesAllCores({ node, resources }: Instance): boolean {
   const map = asMap(node);
   return find(map, 'numa_node') === undefined && (resources.cpuCores ?? { origin: 'plan' }).origin === 'plan';
