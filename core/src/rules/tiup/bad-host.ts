@@ -28,7 +28,7 @@ function flawOf(host: string): Flaw | undefined {
   return isAddress && host.split('.').some((part) => Number(part) > 255) ? 'octet' : undefined;
 }
 
-/** The address in a URL; a port may have been meant for something, and is only asked about. */
+/** Returns a fix that keeps only the host name. Removing a port is not a safe fix, because the port may be needed. */
 function fixesOf(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];
   if (host === undefined || flawOf(host) !== undefined) return [];

@@ -4,7 +4,7 @@ import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
 
-/** Those that are released and tested as one version. */
+/** The components that are released and tested together as one version. */
 const core = ['pd', 'tidb', 'tikv', 'tiflash', 'tso', 'scheduling'];
 
 export const componentVersion: Rule = {

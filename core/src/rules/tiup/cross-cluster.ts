@@ -1,4 +1,4 @@
-/** Clusters that one control machine knows do not take each other's ports and directories. */
+/** Finds the ports and directories that two clusters of one TiUP control machine both use. */
 
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
@@ -30,7 +30,7 @@ const messages = {
   other: tr('It is used here'),
 } as const;
 
-/** The section name of what belongs to a machine and to no instance. */
+/** The section name for the exporters, which belong to a machine and not to an instance. */
 const exporters = 'monitored';
 
 interface Used<T> {
@@ -42,7 +42,7 @@ interface Used<T> {
   readonly at: Place;
 }
 
-/** Ports of `topology` that the other cluster has; the exporters' count once a host. */
+/** Reports the ports of `topology` that the other cluster uses. The exporters' ports count once for each host. */
 export function* crossClusterPorts(
   topology: EffectiveTopology,
   other: EffectiveTopology,
@@ -53,7 +53,7 @@ export function* crossClusterPorts(
   }
 }
 
-/** Equal directories alone: one inside the other is not seen by TiUP. */
+/** Reports the directories that both clusters use. Like TiUP, it finds only equal directories, not nested ones. */
 export function* crossClusterDirs(
   topology: EffectiveTopology,
   other: EffectiveTopology,
@@ -64,7 +64,7 @@ export function* crossClusterDirs(
   }
 }
 
-/** A directory inside a data directory of the other cluster, or the reverse, which TiUP does not look for. */
+/** Reports a directory inside a data directory of the other cluster, or the reverse. TiUP does not check this. */
 export function* crossClusterNesting(
   topology: EffectiveTopology,
   other: EffectiveTopology,
@@ -81,7 +81,7 @@ export function* crossClusterNesting(
   }
 }
 
-/** Each with the nearest data directory that holds it, on its machine. */
+/** Pairs each used directory with the nearest data directory of `holders` that contains it on the same machine. */
 function within(used: readonly Used<string>[], holders: readonly Used<string>[]) {
   const keyOf = (machine: string, dir: string) => `${machine} ${dir}`;
   const data = new Map(
@@ -102,7 +102,7 @@ type Pairing = (one: Used<unknown>, other: Used<unknown>) => boolean;
 const eitherIsExporter: Pairing = (one, other) => one.section === exporters || other.section === exporters;
 const bothAreExporters: Pairing = (one, other) => one.section === exporters && other.section === exporters;
 
-/** What both use on one machine; of exporters only where neither side goes without them. */
+/** Yields what both clusters use on one machine. A pair that `sparesExporters` is skipped if a side ignores exporters. */
 function* clashes<T>(
   mine: Iterable<Used<T>>,
   theirs: Iterable<Used<T>>,

@@ -41,7 +41,7 @@ function isInside(dir: string, other: string): boolean {
   return dir === other || dir.startsWith(`${other}/`);
 }
 
-/** Its own, the same directory for both, or the logs inside as well: TiUP refuses that, and it is told. */
+/** Returns true if the holder is the instance itself, or if another rule reports a shared or overlapping directory. */
 function isReported(instance: EffectiveInstance, deploy: string, holder: UsedDir): boolean {
   if (holder.instance === instance || shareDir(holder.instance, instance)) return true;
   return isInside(below(deploy, textOf(instance.values, 'log_dir') || 'log'), holder.dir);

@@ -34,17 +34,18 @@ interface Used {
   readonly dir: string;
   readonly kind: 'data' | 'log';
   readonly field: string;
-  /** The exporters' log directory belongs to no instance; it is reported at one of its machine. */
+  /**
+   * The instance's section, or `monitored` for the exporters' log directory, which is reported at an instance of its
+   * host.
+   */
   readonly section: string;
   readonly instance: EffectiveInstance;
 }
 
-/** A data or log directory lies in another one. */
 export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
   severity: 'error',
   title: tr('Data or log directories that overlap'),
-  // Takes the topology with its directories as they are written, and expands them itself.
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const user = textOf(topology.global, 'user');
@@ -56,7 +57,7 @@ export const dirOverlap: Rule = {
     const untidy = new Set(topology.instances.filter((_, at) => !tidy[at]));
     for (const instances of machinesOf(topology.instances).all) {
       if (instances.length === 1 && !untidy.has(instances[0])) continue;
-      // The exporters come last, once for each host.
+      // The exporters' directories come last, once for each host.
       const first = instances.filter((instance) => hosts.get(hostOf(instance))?.[0] === instance);
       const used = [
         ...instances.flatMap((instance) => ownDirs(instance, user)),
@@ -75,12 +76,12 @@ export const dirOverlap: Rule = {
   }),
 };
 
-/** Whether the directory is written in the instance's entry, and is not a default. */
+/** Returns true if the directory is written in the instance's entry, and is not a default. */
 function isWritten({ section, field, instance }: Used): boolean {
   return section !== 'monitored' && find(instance.node, field) !== undefined;
 }
 
-/** Whether the directories of an instance overlap neither one another nor the exporters' log. */
+/** Returns true if the directories of an instance overlap neither one another nor the exporters' log. */
 function isTidy(instance: EffectiveInstance, user: string, exporterLog: string): boolean {
   const dirs = [...ownDirs(instance, user).map(({ dir }) => dir), exporterLog];
   return dirs.every((one, at) => dirs.every((other, place) => at === place || !holds(one, other)));
@@ -98,7 +99,7 @@ function exporterDir(instance: EffectiveInstance, dir: string): Used {
   return { dir, kind: 'log', field: 'host', section: 'monitored', instance };
 }
 
-/** Each with the first before it that is equal, holds it or lies in it. */
+/** Pairs each directory with an earlier one that equals it, contains it or is inside it. */
 function* overlapping(used: readonly Used[]): Iterable<readonly [Used, Used]> {
   const before = new Map<string, Used>();
   const inside = new Map<string, Used>();
@@ -112,7 +113,7 @@ function* overlapping(used: readonly Used[]): Iterable<readonly [Used, Used]> {
   }
 }
 
-/** The data and log directories of an instance itself, under a deploy user. */
+/** Returns the absolute data and log directories of an instance, for the given deploy user. */
 const ownDirs = remembered((instance: EffectiveInstance, user): readonly Used[] => {
   const section = instance.section.name;
   const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));

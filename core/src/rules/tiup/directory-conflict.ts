@@ -23,7 +23,6 @@ const messages = {
   other: trAs('already', '{dir} is used here'),
 } as const;
 
-/** Two instances of a host share a data or deploy directory. */
 export const directoryConflict: Rule = {
   code: 'tiup/directory-conflict',
   severity: 'error',
@@ -39,7 +38,7 @@ interface Owner {
   readonly dir: string;
 }
 
-/** Relative directories are left to the check for overlaps, and so are `/a` and `/a/`. */
+/** Reports equal absolute directories. `tiup/dir-overlap` covers relative ones, and `/a` against `/a/`. */
 function* dirConflict({ instances }: EffectiveTopology): Iterable<Violation> {
   const taken = new Map<string, Owner>();
   const tidy = areTidy(instances, '', (instance) => hasDistinctDirs(instance));
@@ -73,7 +72,7 @@ function conflict({ instance, field, dir }: Owner, first: Owner): Violation {
   };
 }
 
-/** The same directory twice in one list of a TiFlash; TiUP sees it while it decodes. */
+/** Reports a directory that occurs twice in one TiFlash storage list, which TiUP rejects while decoding the file. */
 function* storageTwice({ instances }: EffectiveTopology): Iterable<Violation> {
   for (const { section, node } of instances) {
     if (section.role !== 'tiflash') continue;

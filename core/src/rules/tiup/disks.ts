@@ -1,4 +1,4 @@
-/** Directories by their first step: `/data1`. Who uses several on a machine has several disks, mostly. */
+/** Guesses disks from top-level directories such as `/data1`. Different ones on a machine are usually different disks. */
 
 import { remembered } from '../../base/collections/remembered';
 import { absDir, below } from '../../input/formats/tiup/dirs';
@@ -9,12 +9,12 @@ export interface UsedDir {
   readonly dir: string;
 }
 
-/** The first step of an absolute path. */
+/** Returns the top-level directory of an absolute path. */
 export function diskOf(dir: string): string {
   return dir.split('/').slice(0, 2).join('/');
 }
 
-/** Where an instance keeps its data under a deploy user, each of several; nothing for those without. */
+/** Returns the absolute data directories of an instance, for the given deploy user. */
 const dataDirs = remembered((instance: EffectiveInstance, user): readonly string[] => {
   const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
   return textOf(instance.values, 'data_dir')
@@ -23,7 +23,7 @@ const dataDirs = remembered((instance: EffectiveInstance, user): readonly string
     .map((part) => absDir(user, below(deploy, part.trim())));
 });
 
-/** The data directories of each machine that has several instances; of one alone there is nothing to compare. */
+/** Returns the data directories of each machine that has several instances. Other machines have nothing to compare. */
 export const dataByMachine = remembered(
   (instances: readonly EffectiveInstance[], user): ReadonlyMap<string, readonly UsedDir[]> => {
     const found = new Map<string, readonly UsedDir[]>();

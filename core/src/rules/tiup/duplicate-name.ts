@@ -17,7 +17,7 @@ const messages = {
   first: tr('The same name is here'),
 } as const;
 
-/** PD members know each other by name; TiUP requires the same of PD's services. */
+/** Reports duplicate names. PD members are identified by name, and TiUP requires the same of PD's microservices. */
 export const duplicateName: Rule = {
   code: 'tiup/duplicate-name',
   severity: 'error',
@@ -31,7 +31,7 @@ export const duplicateName: Rule = {
       const key = `${instance.section.name} ${name}`;
       const first = taken.get(key);
       if (first === undefined) taken.set(key, instance);
-      // `tiup/port-conflict` reports the same address and port.
+      // `tiup/port-conflict` reports two entries with the same address and port.
       if (first === undefined || idOf(first) === idOf(instance)) continue;
       yield {
         at: placeOf(instance, 'name'),
@@ -44,7 +44,7 @@ export const duplicateName: Rule = {
   }),
 };
 
-/** Two fixes: the next name of the series, or no name. */
+/** Returns two fixes: use the next name of the series, or remove the name. */
 function otherNames({ node, section }: EffectiveInstance, all: readonly EffectiveInstance[]): Fix[] {
   const pair = find(node, 'name');
   const scalar = asScalar(pair?.value);

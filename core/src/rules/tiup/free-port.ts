@@ -1,4 +1,4 @@
-/** The fix of a port that is taken: the next one that nobody has on the machine, not even by default. */
+/** Builds the fix for a port conflict: the next port that is free on the machine and is no component's default. */
 
 import type { Edit, Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -21,7 +21,7 @@ import { absoluteDirs } from './shared-dirs';
 const title = tr('Give {field} the free port {port}');
 
 const portMost = 65_535;
-/** So far above the usual one another is looked for. */
+/** The number of ports above the conflicting one that are searched. */
 const stepsMost = 1000;
 
 /** A port of an instance. */
@@ -31,7 +31,7 @@ export interface UsedPort {
   readonly port: number;
 }
 
-/** Fixes for a topology; what is taken is counted once, when the first is asked for. */
+/** Returns a function that builds the fix for a conflicting port. The ports in use are collected on its first call. */
 export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix[] {
   let all: InUse | undefined;
   return ({ instance, field, port }) => {
@@ -49,7 +49,7 @@ export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix
   };
 }
 
-/** In its place, or behind the ports that stand there. */
+/** Returns edits that replace the port, or that insert it after the instance's host and other ports. */
 function portEdits({ node, section }: EffectiveInstance, field: string, port: number): readonly Edit[] {
   const scalar = scalarAt(node, field);
   if (scalar !== undefined) return replaceScalar(scalar, port);
@@ -58,8 +58,8 @@ function portEdits({ node, section }: EffectiveInstance, field: string, port: nu
 }
 
 /**
- * Directories are named after the main port, and go with it. Nothing where one would still be another instance's: an entry
- * that was copied as it is more likely belongs on another machine.
+ * Returns edits that rename the directories named after the main port. Returns undefined if a directory would still
+ * be shared, because an unchanged copy of an entry more likely belongs on another machine.
  */
 function dirEdits(
   instance: EffectiveInstance,
@@ -92,11 +92,11 @@ function dirsOf({ values }: EffectiveInstance): ReadonlySet<string> {
 }
 
 interface InUse {
-  /** `host port`; those of every machine under `*`. */
+  /** The ports in use, as `host port`. Ports that are used on every machine have the host `*`. */
   readonly ports: ReadonlySet<string>;
-  /** How many instances use `host directory`. */
+  /** The number of instances that use each directory, by `host directory`. */
   readonly dirs: ReadonlyMap<string, number>;
-  /** How many entries of a section have one address and port. */
+  /** The number of entries with the same section, address and port. */
   readonly entries: ReadonlyMap<string, number>;
 }
 

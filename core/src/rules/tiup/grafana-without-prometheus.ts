@@ -7,7 +7,6 @@ const messages = tr(
   'Grafana has no Prometheus to show, and the deployment fails halfway. Add “monitoring_servers”.',
 );
 
-/** Grafana with nothing to show. */
 export const grafanaWithoutPrometheus: Rule = {
   code: 'tiup/grafana-without-prometheus',
   severity: 'error',

@@ -45,7 +45,7 @@ export const hiddenPortConflict: Rule = {
 
 const eachInstance = rememberedEach<EffectiveInstance, readonly string[]>();
 
-/** The fields that hold the port of SSH or of ng-monitoring. */
+/** Returns the instance's port fields whose value is the port of SSH or of ng-monitoring. */
 function suspectFields(instance: EffectiveInstance): readonly string[] {
   return instance.section.ports.filter((field) => {
     const port = numberOf(instance.values, field);
@@ -53,12 +53,12 @@ function suspectFields(instance: EffectiveInstance): readonly string[] {
   });
 }
 
-/** The SSH port of an address that a jump host or a forwarding stands for is none of the machine's own. */
+/** Returns true for the machine's SSH port. With `manage_host`, that port may be on a jump host, so it is ignored. */
 function isSsh({ values }: EffectiveInstance, port: number): boolean {
   return textOf(values, 'manage_host') === '' && numberOf(values, 'ssh_port') === port;
 }
 
-/** The Prometheus of each host that takes 12020 without saying so. */
+/** Returns, by host, each Prometheus that uses port 12020 for ng-monitoring by default. */
 function ngOf(cluster: Cluster, instances: readonly EffectiveInstance[]): Map<string, EffectiveInstance> {
   const found = new Map<string, EffectiveInstance>();
   if (!atLeast(cluster.version.value, 'v5.4.0')) return found;

@@ -14,7 +14,7 @@ const messages = {
   other: tr('The other instance of {host}'),
 } as const;
 
-/** The exporters run for all instances of a host, or for none. */
+/** Reports instances that disagree, because the exporters run for all instances of a host or for none. */
 export const ignoreExporterMismatch: Rule = {
   code: 'tiup/ignore-exporter-mismatch',
   severity: 'error',

@@ -1,4 +1,4 @@
-/** Instances with TiUP's defaults, and what the file itself says of a field, for rules on fields. */
+/** Gives the TiUP rules access to the instances with their defaults, and to the field values as written. */
 
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { mapAt, scalarAt } from '../../base/text/tree/walk';
@@ -11,7 +11,7 @@ import { sweeper } from '../sweep';
 
 type TopologyCheck = (topology: EffectiveTopology, version: string) => Iterable<Violation>;
 
-/** The `check` of a rule on the topology with TiUP's defaults filled in. It finds nothing on Kubernetes. */
+/** Returns a rule's `check` that runs on the topology with TiUP's defaults filled in. It finds nothing on Kubernetes. */
 export function onTopology(...checks: readonly TopologyCheck[]): Rule['check'] {
   return function* (cluster, context) {
     if (!isTiUP(cluster)) return;
@@ -19,12 +19,12 @@ export function onTopology(...checks: readonly TopologyCheck[]): Rule['check'] {
   };
 }
 
-/** None on Kubernetes. */
+/** Returns the instances with TiUP's defaults filled in. The list is empty on Kubernetes. */
 export function instancesOf(cluster: Cluster, context: RuleContext): readonly EffectiveInstance[] {
   return isTiUP(cluster) ? context.topology().instances : [];
 }
 
-/** What a rule says of one instance at a time. */
+/** Registers a function that checks one instance at a time, and caches its results for each instance. */
 export const eachInstance = sweeper<EffectiveInstance>();
 
 /** Returns the `check` of a rule that looks at one instance at a time. */
@@ -33,13 +33,13 @@ export function onEachInstance(judge: (instance: EffectiveInstance) => Iterable<
   return (cluster, context) => judged(instancesOf(cluster, context));
 }
 
-/** The value of a field as it is written; nothing where a template engine is still to fill it in. */
+/** Returns a field's value as written. Returns undefined if it is missing, empty or a template placeholder. */
 export function writtenIn(map: MapNode | undefined, field: string): ScalarNode | undefined {
   const scalar = scalarAt(map, field);
   return scalar === undefined || scalar.template === true || scalar.text === '' ? undefined : scalar;
 }
 
-/** `global`, `monitored` and their like. A scale-out file's own are dropped, and not told of again. */
+/** Returns a top-level section such as `global` or `monitored`. Those of a scale-out file are ignored. */
 export function mapOf(cluster: Cluster, context: RuleContext, name: string): MapNode | undefined {
   return isTiUP(cluster) ? mapAt(context.topology().root, name) : undefined;
 }

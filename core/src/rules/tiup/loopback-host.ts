@@ -6,9 +6,9 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
 
-/** Those that other machines must reach. */
+/** The roles that other machines must be able to reach. */
 const reached: ReadonlySet<Role> = new Set(['pd', 'tikv', 'tiflash', 'tidb', 'ticdc']);
-/** With one of these the address that others are told is another. */
+/** The fields that make an instance advertise another address than `host`. */
 const advertised = ['advertise_addr', 'advertise_client_addr', 'advertise_address'];
 
 export const loopbackHost: Rule = {

@@ -32,7 +32,7 @@ export const machineTwoNames: Rule = {
 
 const eachInstance = rememberedEach<EffectiveInstance, string | undefined>();
 
-/** The port counts as well: behind one address there may be several machines, each forwarded to. */
+/** Returns a key for the machine behind an instance. It has the SSH port, since one address may forward to several. */
 function reachedAt(instance: EffectiveInstance): string | undefined {
   if (isLoopback(hostOf(instance))) return 'loopback';
   const manage = textOf(instance.values, 'manage_host');

@@ -31,7 +31,7 @@ function addServers({ root, missing }: Cluster, locations: Locations): Fix[] {
   const map = asMap(root);
   const hosts = hostsApart(locations);
   if (map === undefined || map.flow || hosts.length === 0) return [];
-  // Two PD members survive no more than one does.
+  // Two PD members survive no more failures than one, so use one or three.
   const placed = { pd_servers: hosts.length < 3 ? hosts.slice(0, 1) : hosts, tidb_servers: hosts };
   const sections = Object.entries(placed)
     .filter(([name]) => missing.includes(name))
@@ -39,7 +39,7 @@ function addServers({ root, missing }: Cluster, locations: Locations): Fix[] {
   return choiceFix(sections.length > 1 ? messages.addBoth : messages.addPd, {}, appendYaml(map, sections));
 }
 
-/** Up to three machines of stores: one of each domain of the coarsest level, then of the next. */
+/** Returns up to three hosts of stores, taken from different domains of the coarsest level first, then of finer levels. */
 function hostsApart({ levels, domains, stores: all }: Locations): string[] {
   const firsts = levels.flatMap((_, level) => domains(level).map((domain) => domain.stores[0]));
   return [...new Set([...firsts, ...all].flatMap(({ instance }) => instance.host?.value ?? []))].slice(0, 3);

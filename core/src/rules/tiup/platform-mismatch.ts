@@ -18,7 +18,6 @@ const messages = {
   first: tr('The other entry is here'),
 } as const;
 
-/** One machine, two platforms. */
 export const platformMismatch: Rule = {
   code: 'tiup/platform-mismatch',
   severity: 'error',

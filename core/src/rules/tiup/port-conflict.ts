@@ -44,11 +44,11 @@ const messages = {
 interface Exporter {
   readonly field: string;
   readonly port: number;
-  /** Where it is written; absent for a default. */
+  /** The place at which the port is written. Undefined for a default. */
   readonly at: Place | undefined;
 }
 
-/** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
+/** Reports two processes with one address and port, including default ports. As in TiUP, addresses are compared as text. */
 export const portConflict: Rule = {
   code: 'tiup/port-conflict',
   severity: 'error',
@@ -91,14 +91,17 @@ interface Clash {
   readonly fixes: readonly Fix[];
 }
 
-/** Two entries of one section have one address and one main port. */
+/** Returns true if two entries of one section have the same address and main port. */
 function isSameEntry({ owner, first }: Clash): boolean {
   const { section } = owner.instance;
   const isOther = first.instance !== owner.instance && first.instance.section === section;
   return isOther && owner.field === section.mainPort && first.field === section.mainPort;
 }
 
-/** One violation for all ports of a copied entry. Other labels show that another machine was meant: then new ports are no fix. */
+/**
+ * Returns one violation for all ports of a copied entry. If the location labels differ, another machine was meant, so
+ * new ports are not offered as a fix.
+ */
 function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Violation {
   const [own, other] = [owner, first].map(({ instance }) => labelsOf(instance));
   const isElsewhere = own?.some(({ key, value }) =>
@@ -124,7 +127,7 @@ function owned(instance: EffectiveInstance): readonly UsedPort[] {
   return owners.filter(({ field, port }) => port !== 0 || field === 'ng_port');
 }
 
-/** Whether the ports of an instance differ from one another and from the exporters'. */
+/** Returns true if the ports of an instance differ from one another and from the exporters' ports. */
 function isTidy(instance: EffectiveInstance, exporters: readonly Exporter[]): boolean {
   const ports = [...owned(instance), ...exporters].map(({ port }) => port);
   return new Set(ports).size === ports.length;
@@ -167,7 +170,7 @@ function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[]
     .map(({ name }) => ({ field: name, port: numberOf(values, name), at: find(map, name)?.value }));
 }
 
-/** A clash between the two exporters, reported once for the cluster. */
+/** Reports a clash between the two exporters, once for the cluster. */
 function* amongExporters(
   [one, other]: readonly Exporter[],
   topology: EffectiveTopology,

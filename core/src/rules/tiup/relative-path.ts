@@ -13,7 +13,6 @@ const fields = ['rule_dir', 'dashboard_dir', 'config_file'];
 
 const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
-/** A file of the control machine named by a relative path. */
 export const relativePath: Rule = {
   code: 'tiup/relative-path',
   severity: 'error',

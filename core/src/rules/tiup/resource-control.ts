@@ -10,16 +10,16 @@ interface Form {
   readonly field: string;
   readonly takes: (text: string) => boolean;
   readonly wanted: string;
-  /** What is meant by a text that is nearly right. */
+  /** Returns the intended value for a text that is nearly right. */
   readonly mend?: (text: string) => string;
 }
 
 const isPercentage = (text: string) => parseCpuQuota(text) !== undefined;
 const isSize = (text: string) => parseSystemdSize(text) !== undefined;
-/** `/dev/sda 100M` */
+/** Returns true for a device with a bandwidth, such as `/dev/sda 100M`. */
 const isBandwidth = (text: string) => /^\s*\/\S*\s+\d+[KMGT]?\s*$/.test(text);
 
-/** As `systemd.resource-control(5)` has them. */
+/** The accepted form of each limit. Source: `systemd.resource-control(5)`. */
 const forms: readonly Form[] = [
   {
     field: 'memory_limit',

@@ -43,7 +43,7 @@ export const sharedDeployDir: Rule = {
   },
 };
 
-/** Of two absolute ones TiUP tells itself, and of logs that fall together below relative ones. */
+/** Returns true for a clash that TiUP misses. TiUP detects two absolute directories, and equal relative log directories. */
 function isRelative(one: EffectiveInstance, other: EffectiveInstance): boolean {
   const [dirs, logs] = ['deploy_dir', 'log_dir'].map((field) =>
     [one, other].map(({ values }) => textOf(values, field)),

@@ -24,7 +24,6 @@ const messages = {
 const main = 'storage.main.dir';
 const latest = 'storage.latest.dir';
 
-/** Directories of TiFlash where TiUP does not take them. */
 export const tiflashConfig: Rule = {
   code: 'tiup/tiflash-config',
   severity: 'error',

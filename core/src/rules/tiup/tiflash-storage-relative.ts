@@ -7,7 +7,6 @@ const messages = tr(
   '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
 );
 
-/** A relative directory in a storage list of TiFlash. */
 export const tiflashStorageRelative: Rule = {
   code: 'tiup/tiflash-storage-relative',
   severity: 'error',

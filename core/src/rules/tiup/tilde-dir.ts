@@ -29,7 +29,7 @@ const messages = {
   home: tr('Write {home} for ~'),
 };
 
-/** Returns the directories of a map that begin with `~`. The `data_dir` of TiFlash may be a list with commas. */
+/** Reports the directories of a map that begin with `~`. TiFlash's `data_dir` may be a comma-separated list. */
 function tildes(map: MapNode | undefined, user: string): readonly Violation[] {
   const home = user === 'root' ? '/root' : `/home/${user}`;
   return fields.flatMap((field) => {

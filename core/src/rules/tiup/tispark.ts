@@ -16,7 +16,7 @@ const messages = {
   first: tr('The other one is here'),
 } as const;
 
-/** TiSpark has one master, and one worker a host. */
+/** Reports violations of TiUP's limits for TiSpark: one master, and one worker on each host. */
 export const tispark: Rule = {
   code: 'tiup/tispark',
   severity: 'error',

@@ -15,7 +15,6 @@ const messages = {
   ),
 } as const;
 
-/** TLS with a component that cannot encrypt. */
 export const tlsUnsupported: Rule = {
   code: 'tiup/tls-unsupported',
   severity: 'error',
@@ -29,7 +28,7 @@ export const tlsUnsupported: Rule = {
       yield { at: at ?? placeOf(first, 'host'), template: messages.tispark, args: { section } };
     }
     const tiflash = instances.find(({ section }) => section.role === 'tiflash');
-    // The version of the cluster decides, not the component's own.
+    // TiUP checks the version of the cluster here, not TiFlash's own version.
     if (tiflash === undefined || tiflashSupportsTls(version)) return;
     yield { at: at ?? placeOf(tiflash, 'host'), template: messages.tiflash, args: { version } };
   }),

@@ -5,7 +5,7 @@ import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
 
-/** What a repository of TiUP has packages for; the last two are what machines call the first two. */
+/** The platforms that TiUP has packages for. `x86_64` and `aarch64` are other names of `amd64` and `arm64`. */
 const platforms = {
   os: ['linux', 'darwin'],
   arch: ['amd64', 'arm64', 'x86_64', 'aarch64'],

@@ -4,7 +4,7 @@ import { entries } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
 
-/** What TiUP has names for, beside numbers. */
+/** The version names that TiUP accepts besides version numbers. */
 const names = new Set(['latest', 'nightly']);
 
 export const unknownVersion: Rule = {

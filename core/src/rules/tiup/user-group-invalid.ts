@@ -18,7 +18,7 @@ const messages = {
   ),
 } as const;
 
-/** A user or group that Linux would not create. */
+/** Reports a user or group name that Linux would not create. */
 export const userGroupInvalid: Rule = {
   code: 'tiup/user-group-invalid',
   severity: 'error',

@@ -22,7 +22,7 @@ const messages = {
   ),
 } as const;
 
-/** Something that this version of the cluster does not have yet. */
+/** Reports a component or a setting that this version of the cluster does not support yet. */
 export const versionGate: Rule = {
   code: 'tiup/version-gate',
   severity: 'error',
