@@ -8,7 +8,7 @@ import { podSetsOf, podSetting } from '../k8s/pod-sets';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-/** What is released together. TiProxy has versions of its own. */
+/** The roles that are released together. TiProxy has its own versions. */
 const released: readonly Role[] = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'tso', 'scheduling'];
 
 export const skew: Rule = {
@@ -43,13 +43,13 @@ export const skew: Rule = {
   },
 };
 
-/** A component’s own, else the cluster’s. */
+/** Returns the version of a set of Pods: its own, or else the cluster's. Returns undefined for a template placeholder. */
 function versionOf(set: PodSet): ScalarNode | undefined {
   const own = podSetting(set, 'version');
   return own?.template ? undefined : own;
 }
 
-/** That of the cluster where it has one; else what most sets have, of several TiKV’s. */
+/** Returns the cluster's version if it has one, or else the most common version among the sets. TiKV's wins a tie. */
 function usualVersion(sets: readonly PodSet[]): ScalarNode | undefined {
   const shared = sets.map(({ spec }) => scalarAt(spec, 'version')).find((at) => at !== undefined);
   if (shared !== undefined) return shared;
