@@ -1,4 +1,4 @@
-/** Places and edits of labels and levels. */
+/** Builds the edits that change store labels and PD's location labels. */
 
 import type { Edit } from '../base/findings/finding';
 import { insertItem, insertKey, setPath } from '../base/text/edit/edit';
@@ -9,7 +9,7 @@ import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { sharedConfig } from '../input/config/component-maps';
 import { setShared } from './set-shared';
 
-/** The key itself: of `server.labels.zone: z1` the last part. */
+/** Returns the place of a label's own key, such as `zone` in `server.labels.zone: z1`. */
 export function keyPlace(label: Label): Place {
   const { block, from, to } = label.keyAt;
   const start = block.text.slice(from, to).lastIndexOf(label.key);
@@ -24,7 +24,7 @@ export function setValue(label: Label, newValue: string): Edit {
   return replaceWord(label.valueAt, label.value, newValue);
 }
 
-/** Replaces a name where it stands; quotes and escapes around it stay, also those of TOML inside YAML. */
+/** Returns an edit that replaces a name and keeps the quotes and escapes around it, also in TOML inside YAML. */
 export function replaceWord(at: Place, oldName: string, newName: string): Edit {
   const { block, from, to } = at;
   const written = block.text.slice(from, to);
@@ -33,7 +33,7 @@ export function replaceWord(at: Place, oldName: string, newName: string): Edit {
   return { at: { block, from: from + start, to: from + start + oldName.length }, newText: newName };
 }
 
-/** Adds labels to a store, beside those it has. Nothing where they are shared through an alias. */
+/** Returns edits that add labels to a store. Returns none if its configuration is shared through an alias. */
 export function addLabels(store: Instance, labels: Readonly<Record<string, string>>): readonly Edit[] {
   const node = store.node?.kind === 'map' ? store.node : undefined;
   const home = store.role === 'tiflash' ? 'learner_config' : 'config';
@@ -46,7 +46,7 @@ export function addLabels(store: Instance, labels: Readonly<Record<string, strin
   return addToConfig(config, labels);
 }
 
-/** Into `server.labels`, in the spelling that the configuration uses already. */
+/** Returns edits that add labels to `server.labels`, dotted or nested as the configuration already is. */
 function addToConfig(config: MapNode, labels: Readonly<Record<string, string>>): readonly Edit[] {
   const dotted = config.pairs.find(({ key }) => key.text === 'server.labels');
   if (dotted !== undefined) return addToMap(config, ['server.labels'], labels);
@@ -74,7 +74,7 @@ function addToMap(
   return at === undefined ? [] : Object.entries(labels).flatMap(([key, value]) => insertKey(at, key, value));
 }
 
-/** Sets `replication.location-labels` of TiUP’s `server_configs.pd`, which need not be there yet. */
+/** Returns edits that set `replication.location-labels` in TiUP's `server_configs.pd`, creating that if necessary. */
 export function setLocationLabels(cluster: Cluster, levels: readonly string[]): readonly Edit[] {
   const root = asMap(cluster.root);
   if (root === undefined) return [];
@@ -83,7 +83,7 @@ export function setLocationLabels(cluster: Cluster, levels: readonly string[]): 
   return setShared(root, 'pd', path, levels);
 }
 
-/** Adds a finest level to the location labels that there are. */
+/** Returns edits that append a finest level to the list of location labels. */
 export function appendLevel(list: MapNode['pairs'][number]['value'], level: string): readonly Edit[] {
   return list?.kind === 'sequence' ? insertItem(list, level) : [];
 }

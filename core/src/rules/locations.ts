@@ -1,7 +1,7 @@
 /**
- * The stores as PD sees them: one value a location label, coarse to fine, and the failure domains that
- * follow. Label keys and values are compared without case, an empty value counts as none
- * (tikv/pd pkg/core/store.go, GetLabelValue and CompareLocation).
+ * Computes the stores' location labels, from coarse to fine, and their failure domains. As in PD, keys and values are
+ * compared without case, and an empty value counts as none. Source: tikv/pd pkg/core/store.go, GetLabelValue and
+ * CompareLocation.
  */
 
 import { cached } from '../base/collections/maps';
@@ -17,15 +17,15 @@ export interface Level {
   readonly at: Place;
 }
 
-/** A store with its value for each level; absent where it has none. */
+/** A store with its label for each level. A missing label is undefined. */
 export interface Located {
   readonly instance: Instance;
   readonly labels: readonly (Label | undefined)[];
-  /** Down to the first level that it lacks: the values so far without case, one a line, equal in one failure domain. */
+  /** The key of the store's domain at each level, up to its first missing label: the lower-case values, one per line. */
   readonly domainKeys: readonly string[];
 }
 
-/** The stores of one failure domain, which is a path: `zone=z1/rack=r1`. */
+/** The stores of one failure domain. A domain is identified by its whole path, such as `zone=z1/rack=r1`. */
 export interface Domain {
   readonly level: number;
   readonly stores: readonly [Located, ...Located[]];
@@ -35,9 +35,9 @@ export interface Domain {
 export interface Locations {
   readonly levels: readonly Level[];
   readonly stores: readonly Located[];
-  /** Every store has a value for every level, so that the domains below are all there are. */
+  /** True if every store has a value for every level, so that `domains` covers all stores. */
   readonly complete: boolean;
-  /** The domains of a level, in the file's order; stores without a value at or above it stand in none. */
+  /** Returns the domains of a level in file order. Stores without a value at or above that level are in no domain. */
   readonly domains: (level: number) => readonly Domain[];
 }
 
@@ -49,11 +49,11 @@ export function locationsOf(cluster: Cluster, stores: readonly Instance[]): Loca
   return { levels, stores: all, complete, domains: (level) => domainsOf(all, level) };
 }
 
-/** The label of a store that PD finds for a key: the first whose key is equal but for case, if not empty. */
+/** Returns the label that PD finds for a key: the first match ignoring case. Returns undefined if its value is empty. */
 export function labelOf(instance: Instance, key: string): Label | undefined {
   const wanted = key.toLowerCase();
   const found = instance.labels.find(
-    // Most keys differ in length: a thousand stores are looked up on every keystroke.
+    // Compare lengths first for speed, because a thousand stores may be looked up on every keystroke.
     (label) => label.key.length === key.length && label.key.toLowerCase() === wanted,
   );
   return found === undefined || found.value === '' ? undefined : found;
@@ -83,14 +83,14 @@ export interface TopLevel extends Level {
   readonly domains: readonly Domain[];
 }
 
-/** Returns the first level that splits the stores. The levels above it hold them all in one domain. */
+/** Returns the first level that splits the stores. At coarser levels, all stores are in one domain. */
 export function topLevel({ levels, domains }: Locations): TopLevel | undefined {
   const index = levels.findIndex((_, level) => domains(level).length > 1);
   const level = levels[index];
   return level && { index, domains: domains(index), ...level };
 }
 
-/** `r1 (z1)`, as people say it. */
+/** Returns the display name of a domain, such as `r1 (z1)`. */
 export function domainName(locations: Locations, domain: Domain): string {
   const path = domain.stores[0].labels
     .slice(0, domain.level + 1)
@@ -99,19 +99,19 @@ export function domainName(locations: Locations, domain: Domain): string {
   return partName(path);
 }
 
-/** Returns where the first store of a domain has its label. */
+/** Returns the place of the domain's label on its first store. */
 export function domainPlace({ level, stores: [first] }: Domain): Place {
   return first.labels[level]?.valueAt ?? first.instance.head;
 }
 
-/** The stores of each machine, by address; those without one (Pods) are left out. */
+/** Groups the stores by host address. Pods have no address and are left out. */
 export function byMachine(stores: readonly Instance[]): readonly Group<Instance>[] {
   return machines(stores).all;
 }
 
 const machines = rememberedGroups(({ host }: Instance) => host?.value);
 
-/** A repeated level changes nothing for PD: the first one decides. */
+/** Returns the levels without repetitions, which have no effect in PD. */
 function levelsOf(cluster: Cluster): Level[] {
   const { locationLabels, locationLabelPlaces } = cluster.replication;
   const seen = new Set<string>();
@@ -125,7 +125,7 @@ function levelsOf(cluster: Cluster): Level[] {
   return levels;
 }
 
-/** The failure domains of a level, in the order of the stores. Those of one list are made once. */
+/** Returns the failure domains of a level, in the order of the stores. The result is cached for each list of stores. */
 export function domainsOf(stores: readonly Located[], level: number): readonly Domain[] {
   return cached(madeOf(stores), level, () => grouped(stores, level));
 }

@@ -1,4 +1,4 @@
-/** Short ways to build the parts of a violation. */
+/** Provides helpers that build the related places and the fixes of a violation. */
 import type { Edit, Fix, Related } from '../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../base/messages/message';
 import { setPath } from '../base/text/edit/edit';
@@ -6,7 +6,7 @@ import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
 import { find } from '../base/text/tree/walk';
 
-/** Returns another place that a finding is about. It is undefined, and left out, where no file has that place. */
+/** Returns a related place of a finding. Returns undefined, which the runner drops, if `at` is undefined. */
 export function related(
   at: Place | undefined,
   template: Template,
@@ -15,7 +15,7 @@ export function related(
   return at && { at, message: message(template, args) };
 }
 
-/** More places than that help no reader; the message says how many there are. */
+/** The most related places that are listed. The message gives the total. */
 const relatedMax = 8;
 
 /** Returns the related places of the first few items. */
@@ -28,12 +28,12 @@ export function safeFix(template: Template, args: Arguments, edits: readonly Edi
   return edits.length === 0 ? [] : [{ title: message(template, args), safe: true, edits }];
 }
 
-/** Returns a fix that the user must choose, because it is one of several ways out. Without edits, the list is empty. */
+/** Returns a fix that the user must choose, because it is one of several options. Without edits, the list is empty. */
 export function choiceFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
   return edits.length === 0 ? [] : [{ title: message(template, args), safe: false, edits }];
 }
 
-/** A `choiceFix` whose edits are too costly to make on every keystroke. */
+/** Returns a `choiceFix` whose edits are computed on demand, because they are too slow for every keystroke. */
 export function deferredFix(template: Template, makeEdits: () => readonly Edit[]): Fix {
   let edits: readonly Edit[] | undefined;
   return {
@@ -63,7 +63,7 @@ export function settingFix(map: MapNode, path: readonly string[], value: string 
   return choiceFix(tr('Set {key} to {value}'), { key: path.join('.'), value }, setPath(map, path, value));
 }
 
-/** `z1, z2, z3`; of many the first ones, and how many more. */
+/** Joins values as `z1, z2, z3`. A long list is cut off, with the number of omitted values. */
 export function listed(values: readonly string[]): string {
   const most = 6;
   const shown = values.slice(0, most).join(', ');

@@ -1,4 +1,4 @@
-/** Labels in constraints that no store has: the same for files of PD's rules and for policies. */
+/** Reports labels in constraints that no store has, for both PD's rule files and placement policies. */
 
 import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
@@ -25,10 +25,10 @@ const messages = {
   write: tr('Write {near}'),
 };
 
-/** Key in lower case to the spelling and the values that stores have. */
+/** The spelling and the values of each label key on the stores, by lower-case key. */
 type KnownLabels = ReadonlyMap<string, { readonly key: string; readonly values: ReadonlySet<string> }>;
 
-/** Keys and values of constraints and of location labels that no store has. */
+/** Reports the keys and values in constraints and location labels that no store has. */
 export function* unknownLabels(cluster: Cluster, context: RuleContext, kind: SetKind): Generator<Violation> {
   const sets = ruleSets(cluster, kind);
   if (sets.length === 0 || context.tikv.length === 0) return;
@@ -49,7 +49,7 @@ export function* unknownLabels(cluster: Cluster, context: RuleContext, kind: Set
   }
 }
 
-/** Whether a rule finds no store because of a label that `unknownLabels` tells. */
+/** Returns true if a rule matches no store because of a label that `unknownLabels` reports. */
 export function hasUnknownLabel({ rule }: WrittenRule, stores: readonly RuleStore[]): boolean {
   const known = knownLabels(stores);
   return rule.labelConstraints.some(({ key, op, values }) => {
@@ -72,7 +72,7 @@ const knownLabels = remembered((stores: readonly RuleStore[]): KnownLabels => {
   return known;
 });
 
-/** `implied`: the keys that nobody wrote, of those that were told; once is enough, since no place is nearer to mend. */
+/** Reports a constraint's unknown key or values. `implied` collects reported keys, so an implicit key is reported once. */
 function* checkConstraint(
   { key, op, values }: LabelConstraint,
   places: ConstraintPlaces,
@@ -80,7 +80,7 @@ function* checkConstraint(
   implied: Set<string>,
 ): Generator<Violation> {
   if (op === 'notExists') return;
-  // That no store is TiFlash is no slip: TiFlash comes later, and TiDB writes these rules itself.
+  // A missing TiFlash is not a typo: TiFlash may be added later, and TiDB writes these rules itself.
   if (key === 'engine' && values.every((value) => value.startsWith('tiflash'))) return;
   const found = known.get(key.toLowerCase());
   if (found === undefined) {
@@ -119,7 +119,7 @@ function unknownKey(
   };
 }
 
-/** PRIMARY_REGION and REGIONS give the value alone: their key is fixed. */
+/** Returns true if the key is in the source text. PRIMARY_REGION and REGIONS give only values, and imply the key. */
 function isWritten(key: string, { key: at, values: [first] }: ConstraintPlaces): boolean {
   return at !== first && at.from !== first?.from && at.to - at.from >= key.length;
 }
@@ -128,7 +128,7 @@ interface UnknownValue {
   readonly key: string;
   readonly value: string;
   readonly at: Place;
-  /** None of the values of the constraint is there. */
+  /** True if no store has any of the constraint's values. */
   readonly isLost: boolean;
   readonly isExclusion: boolean;
 }
@@ -158,7 +158,7 @@ export function* unknownLevels(
   const known = knownLabels(stores);
   for (const { text: key, at } of levels) {
     if (known.has(key.toLowerCase())) continue;
-    // All stores of a rule have the same engine, so it keeps nothing apart.
+    // Do not suggest `engine`: all stores of a rule have the same engine, so it separates nothing.
     const names = [...known.values()].map((label) => label.key).filter((name) => !name.startsWith('engine'));
     const near = nearest(key, names);
     yield {
@@ -175,7 +175,7 @@ export function* unknownLevels(
   }
 }
 
-/** Keeps the quotes of JSON. */
+/** Returns a fix that writes the suggested name, keeping the quotes in JSON. */
 function write(at: Place, near: string) {
   const isQuoted = at.block.text[at.from] === '"';
   return choiceFix(messages.write, { near }, [{ at, newText: isQuoted ? JSON.stringify(near) : near }]);

@@ -1,4 +1,4 @@
-/** Rules and policies while PD has placement rules switched off: the same for both. */
+/** Reports placement rules and policies that PD rejects because placement rules are switched off. */
 import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { related } from './messages';
@@ -15,7 +15,7 @@ const messages = {
   setting: tr('It is switched off here.'),
 } as const;
 
-/** Told once a file: everything in it is refused. */
+/** Reports one violation for each file, because PD rejects everything in it. */
 export function* rulesOff(cluster: Cluster, kind: SetKind): Generator<Violation> {
   const { enablePlacementRules } = cluster.replication;
   if (enablePlacementRules.value || enablePlacementRules.at === undefined) return;

@@ -1,4 +1,4 @@
-/** Peers that placement rules ask for and stores have no room for: the same for files and policies. */
+/** Reports placement rules and policies that ask for more peers than the matching stores can hold. */
 import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { WrittenRule } from '../input/cluster/placement';
@@ -20,7 +20,7 @@ const messages = {
   ),
 } as const;
 
-/** Rules that too few stores match, each alone, then those of a policy together. */
+/** Reports each rule that too few stores match, or else a policy whose rules do not fit together. */
 export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetKind): Generator<Violation> {
   const sets = ruleSets(cluster, kind);
   if (context.tikv.length === 0 || sets.length === 0) return;
@@ -42,13 +42,13 @@ export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetK
   }
 }
 
-/** Rules for TiFlash are TiDB's own, and wait for TiFlash to come. Unknown labels are told where they stand. */
+/** Returns false for TiFlash's rules, whose nodes may be added later, and for rules already reported for unknown labels. */
 function isJudged(written: WrittenRule, stores: readonly RuleStore[]): boolean {
   const isTiFlash = written.rule.labelConstraints.some(({ key }) => key === 'engine');
   return !isTiFlash && !hasUnknownLabel(written, stores);
 }
 
-/** Only a policy's rules are sure to hold for one Region together. */
+/** Checks the rules of a policy together. Rules in a file may be for different Regions, so they are skipped. */
 function* together(
   { policy, rules }: RuleSet,
   found: readonly (readonly RuleStore[])[],
@@ -62,7 +62,7 @@ function* together(
   yield { at: policy.at, template: messages.together, args: { count: wanted.length, found: placed } };
 }
 
-/** How many peers can have a store of their own: a greatest matching, by augmenting paths. */
+/** Returns how many peers can each have their own store: a maximum matching, found by augmenting paths. */
 function mostPlaced(wanted: readonly (readonly number[])[]): number {
   const peerOf = new Map<number, number>();
   const place = (peer: number, tried: Set<number>): boolean =>

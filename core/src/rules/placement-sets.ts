@@ -1,14 +1,14 @@
-/** What rules over placement look at: the rules of each file, and those of each policy. */
+/** Groups placement rules into the sets that are checked together: one for each file, and one for each policy. */
 import type { Cluster } from '../input/cluster/cluster';
 import type { PlacementPolicy, WrittenRule } from '../input/cluster/placement';
 
-/** Rules that stand together. */
+/** The rules of one file or of one policy. */
 export interface RuleSet {
   readonly rules: readonly WrittenRule[];
   readonly policy?: PlacementPolicy;
 }
 
-/** Of policies, or of files of PD's rules. */
+/** The source of a set: placement policies, or files of PD's placement rules. */
 export type SetKind = 'policies' | 'placement-rules';
 
 export function ruleSets({ placement }: Cluster, kind: SetKind): readonly RuleSet[] {

@@ -1,4 +1,4 @@
-/** The stores of a cluster as PD's placement rules see them. */
+/** Converts the stores of a cluster to the form that PD's placement rules are matched against. */
 
 import { cached } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
@@ -16,8 +16,8 @@ export interface RuleStore {
 }
 
 /**
- * TiKV, and TiFlash with the label that it gives itself; compute nodes hold no Regions. Where dumps are at hand, labels are
- * those that PD has, and stores that left it or are on their way out are no places.
+ * Returns the TiKV and TiFlash stores, with TiFlash's own `engine` label. Compute Nodes hold no Regions and are left
+ * out. With dumps, the labels are PD's, and stores that have left or are leaving are left out.
  */
 export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
   const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
@@ -29,23 +29,23 @@ export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
     }));
 }
 
-/** Stores that an exclusive label alone keeps from a rule, with that label. */
+/** Returns the stores that a rule cannot use because of an exclusive label, each with that label. */
 export function keptByExclusiveLabel(
   rule: Rule,
   stores: readonly RuleStore[],
 ): readonly { readonly kept: string; readonly label: string }[] {
   return stores.flatMap(({ instance, store }) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
-    // TiFlash is kept out of rules for TiKV on purpose.
+    // TiFlash is excluded from TiKV's rules on purpose.
     if (mismatch?.kind !== 'exclusive' || mismatch.key === 'engine') return [];
     return [{ kept: instance.id, label: `${mismatch.key}=${mismatch.value}` }];
   });
 }
 
-/** By the stores that were asked for, then by the constraints: tables by the thousand share a policy's. */
+/** The matching stores, cached by store list and constraints, because thousands of tables may share one policy. */
 const matches = remembered((_: readonly RuleStore[]) => new Map<string, readonly RuleStore[]>());
 
-/** The stores that a rule may use, in the order of the file. */
+/** Returns the stores that a rule may use, in file order. */
 export function storesFor(rule: Rule, stores: readonly RuleStore[]): readonly RuleStore[] {
   return cached(matches(stores), JSON.stringify(rule.labelConstraints), () =>
     stores.filter(({ store }) => matchesConstraints(store, rule.labelConstraints)),

@@ -7,37 +7,36 @@ import type { Fact } from '../model/description/facts';
 import type { RuleContext } from './context';
 
 /**
- * A rule is data and one pure function. Severity: error = the deployer, TiDB Operator, the API server or a
- * server refuses it, or it cannot work as written, or a single failure loses service or data where the plan
- * or the labels say it must not; warning = it runs but breaks, or does nothing, under a named condition;
- * information = advice, or what depends on a guess; hint = cosmetic.
+ * A rule is data plus one pure function. Its severity means:
+ * - error: the deployer, TiDB Operator, the API server or a server rejects the file, or it cannot work as written, or
+ * a single failure loses service or data although the plan or the labels say that it must not.
+ * - warning: the cluster runs, but under a named condition it breaks or a setting has no effect.
+ * - information: advice, or a finding that depends on a guess.
+ * - hint: a cosmetic issue.
  */
 export interface Rule extends Described {
-  /** Runs on fragments too (a scale-out file, a lone group): only for rules that need no whole cluster. */
+  /** True if the rule needs no whole cluster, and also runs on a fragment such as a scale-out file or a single group. */
   readonly onFragments?: boolean;
-  /**
-   * The components that it looks at, where they are enough: it runs on a part of a cluster that has the whole of each. A group of
-   * TiDB Operator v2 is whole.
-   */
+  /** The only components that the rule reads. It then also runs on TiDB Operator 2 groups that include all of them. */
   readonly needs?: readonly Role[];
-  /** The facts that it judges by. It keeps silent while one of them is unknown. */
+  /** The facts that the rule depends on. The rule is skipped if one of them is unknown. */
   readonly facts?: readonly Fact[];
   /**
-   * The arguments of its messages that only say where a fault is, such as a store's address. Findings that differ in nothing else
-   * come from one habit, and are joined (`check/habits.ts`). Their fixes must work when all are applied together.
+   * The message arguments that only say where a fault is, such as a store's address. Findings that differ only in
+   * these are joined into one (`check/habits.ts`), so their fixes must work when all are applied together.
    */
   readonly perPlace?: readonly string[];
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 
-/** What a rule reports; the runner adds code and severity. */
+/** A fault that a rule reports. The runner adds the code and the default severity. */
 export interface Violation {
   readonly at: Place;
   readonly template: Template;
   readonly args?: Arguments;
   readonly related?: readonly (Related | undefined)[];
   readonly fixes?: readonly Fix[];
-  /** Only to lower the rule's own severity, where the page says when. */
+  /** Overrides the rule's severity. Use it only to lower the severity, in cases that the rule's page describes. */
   readonly severity?: Severity;
   readonly topic?: string;
   readonly upstreamPath?: string;

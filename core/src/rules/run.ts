@@ -12,7 +12,7 @@ import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 import { withVersionDoubts } from './version-fixes';
 
-/** What stands beside a cluster. */
+/** The inputs of the rules besides the cluster itself. */
 export interface Surroundings {
   /** All clusters of the run. */
   readonly clusters: readonly Cluster[];
@@ -20,7 +20,7 @@ export interface Surroundings {
   readonly tryEdits?: Trial;
 }
 
-/** Runs every rule over one cluster. A rule that throws is left out and reported as a finding. */
+/** Runs the rules on one cluster. If a rule throws, the failure is reported as a finding and the others still run. */
 export function runRulesOn(
   cluster: Cluster,
   { clusters, plan, tryEdits }: Surroundings,
@@ -43,7 +43,7 @@ export function runRulesOn(
   return findings;
 }
 
-/** The part of a cluster that is at hand has the whole of each of these components. */
+/** Returns true if a TiDB Operator 2 fragment has a group for each of the components in `needs`. */
 function hasAll(cluster: Cluster, needs: Rule['needs']): boolean {
   if (cluster.kind !== 'operator-v2' || needs === undefined) return false;
   return needs.every((role) => cluster.kubernetes?.podSets.some((set) => set.role === role));
@@ -53,7 +53,7 @@ function runOne(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
   const findings: Finding[] = [];
   for (const found of rule.check(cluster, context)) {
     const before = findingCache.get(found);
-    // A violation that is kept with what it is of stays the same finding.
+    // A cached violation maps to the same finding object each time, so later caches can use its identity.
     const finding = before?.rule === rule ? before.finding : toFinding(rule, found);
     if (before?.finding !== finding) findingCache.set(found, { rule, finding });
     findings.push(finding);
@@ -83,7 +83,7 @@ const messages = tr(
   'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault of Regionwise, please report it with the file ({reason}).',
 );
 
-/** A rule that throws must not take the others down: it becomes one finding at the start of the file. */
+/** Returns the finding for a rule that threw, placed at the start of the cluster. */
 function ruleFailed(code: string, thrown: unknown, { block, from }: Place): Finding {
   const reason = (thrown instanceof Error ? thrown.message : String(thrown)).split('\n', 1)[0] ?? '';
   const violation = { at: { block, from, to: from }, template: messages, args: { code, reason } };

@@ -1,4 +1,4 @@
-/** Settings that a fix adds to `server_configs`. */
+/** Builds the edits with which fixes add settings to `server_configs`. */
 
 import type { Edit } from '../base/findings/finding';
 import { lineBreakOf, localOffset, setPath } from '../base/text/edit/edit';
@@ -9,7 +9,7 @@ import { lineStart } from '../base/text/yaml/lexical';
 
 const section = 'server_configs';
 
-/** Sets a key of a component for all of its instances, in a section that need not be there yet. */
+/** Returns edits that set a key for all instances of a component. They create `server_configs` if necessary. */
 export function setShared(
   root: MapNode,
   component: string,
@@ -23,7 +23,7 @@ export function setShared(
   );
 }
 
-/** Sets keys of several components at once. */
+/** Returns edits that set keys of several components at once. */
 export function setAllShared(
   root: MapNode,
   byComponent: Readonly<Record<string, Readonly<Record<string, EditValue>>>>,
@@ -32,7 +32,7 @@ export function setAllShared(
   const shared = mapAt(root, section);
   if (all.length === 0) return [];
   if (shared === undefined || shared.pairs.length === 0) return addSection(root, byComponent);
-  // A new component goes behind the keys that the last one gets.
+  // Edit existing components first, so that a new component is inserted after the keys added to the last one.
   all.sort(([a], [b]) => Number(!find(shared, a)) - Number(!find(shared, b)));
   return all.flatMap(([component, values]) =>
     mapAt(shared, component) === undefined
@@ -52,13 +52,13 @@ function addSection(root: MapNode, nested: EditValue): readonly Edit[] {
 
 interface Gap {
   readonly at: Edit['at'];
-  /** The sections of the file stand apart. */
+  /** True if the file separates its sections with blank lines. */
   readonly blank: boolean;
 }
 
-/** Before the first list of servers and the comments on it, as in TiUP's own templates; nothing where that cannot be told. */
+/** Returns the place before the first server list and its comments, as in TiUP's templates. Undefined if that is unclear. */
 function aboveServers({ pairs }: MapNode): Gap | undefined {
-  // Where the left edge holds anything else, the sections are not what they seem.
+  // If a top-level key is indented, the structure of the sections is unreliable.
   if (pairs.some(({ key }) => /\s/.test(key.block.text[lineStart(key.block.text, key.from)] ?? '')))
     return undefined;
   const index = pairs.findIndex(({ key }) => key.text.endsWith('_servers'));
@@ -66,7 +66,7 @@ function aboveServers({ pairs }: MapNode): Gap | undefined {
   if (first === undefined) return undefined;
   if (before === undefined) {
     const { block, from } = first.key;
-    // Comments above may be on the whole file or on this section.
+    // A comment above the first section may belong to the file or to the section, so insert only if there is none.
     return block.start + from === 0 ? { at: { block, from, to: from }, blank: false } : undefined;
   }
   return behind(before, first);

@@ -1,4 +1,4 @@
-/** Settings that stand for all instances of a component, for rules on keys that the model does not carry. */
+/** Looks up the settings of components, for rules on keys that the cluster model does not have. */
 
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
@@ -11,15 +11,15 @@ import type { Found } from '../input/formats/keys';
 import { type ConfigEntry, configEntries, findPath } from '../input/formats/keys';
 import type { RuleContext } from './context';
 
-/** The maps that configure a component, those of single instances first, each once. */
+/** Returns the distinct configuration maps of a component, those of single instances first. */
 export function configMaps(cluster: Cluster, context: RuleContext, role: Role): readonly MapNode[] {
   return cached(mapsByRole(context), role, () => componentMaps(cluster, role, context.ofRole(role)));
 }
 
-/** A context belongs to one run over one cluster. */
+/** The cached maps for each context. A context belongs to one run over one cluster. */
 const mapsByRole = remembered((_: RuleContext) => new Map<Role, readonly MapNode[]>());
 
-/** Every place that sets a key of a component, in whatever spelling. */
+/** Returns every place that sets a key of a component, whether it is dotted or nested. */
 export function findSetting(
   cluster: Cluster,
   context: RuleContext,
@@ -40,15 +40,15 @@ function withKey(maps: readonly Keyed[], path: string): Found[] {
 
 const settingsByRole = remembered((_: RuleContext) => new Map<Role, Settings>());
 
-/** The settings of a component's maps, with what was asked for. */
+/** The settings in a component's maps, with a cache of the lookups so far. */
 interface Settings {
   readonly maps: readonly Keyed[];
-  /** Those of all maps: most of the hundred that rules ask for stand in none. */
+  /** The keys of all maps. Most of the keys that rules ask for are not set, so this test comes first. */
   readonly keys: ReadonlySet<string>;
   readonly found: Map<string, readonly Found[]>;
 }
 
-/** A map's settings; `shape` is their keys as one text, the same for most instances of a component. */
+/** The entries of a map. `shape` is their keys as one string, which most instances of a component share. */
 interface Keyed {
   readonly entries: readonly ConfigEntry[];
   readonly shape: string;
@@ -67,38 +67,38 @@ function settingsIn(maps: readonly MapNode[]): Settings {
   return { maps: keyed, keys, found: new Map() };
 }
 
-/** Returns a setting of one instance: its own, else the one in `server_configs`. */
+/** Returns a setting of one instance: its own, or else the one in `server_configs`. */
 export function settingOf(cluster: Cluster, { config, role }: Instance, path: string): Found | undefined {
   return findPath(asMap(config), path) ?? findPath(sharedConfig(cluster, role), path);
 }
 
-/** Returns the value of that setting, if it is a scalar. */
+/** Returns the value that the file gives an instance's setting, if it is a scalar. */
 export function typedSetting(cluster: Cluster, instance: Instance, path: string): ScalarNode | undefined {
   return asScalar(settingOf(cluster, instance, path)?.value);
 }
 
-/** TiUP deploys it: a file that TiUP writes or reads. */
+/** Returns true if the cluster is described by a TiUP file. */
 export function isTiUP(cluster: Cluster): boolean {
   return cluster.kind === 'tiup' || cluster.kind === 'tiup-meta' || cluster.kind === 'tiup-scale-out';
 }
 
-/** TiDB Operator runs it, whichever version. */
+/** Returns true if any version of TiDB Operator runs the cluster. */
 export function onKubernetes(cluster: Cluster): boolean {
   return cluster.kubernetes !== undefined;
 }
 
-/** The file shows a part of the members and stores only: the others run in other Kubernetes clusters. */
+/** Returns true if the manifest sets `acrossK8s`, so that other members and stores run in other Kubernetes clusters. */
 export function spansKubernetesClusters(cluster: Cluster): boolean {
   const spec = mapAt(asMap(cluster.root), 'spec');
   return booleanOf(textAt(spec, 'acrossK8s'), 'kubernetes') === true;
 }
 
-/** The key of a role's section, where a finding about the number of its instances stands. */
+/** Returns the key of a role's section, or the cluster's own place if there is no such section. */
 export function sectionKey(cluster: Cluster, role: Role): Place {
   return cluster.sections.find((section) => section.role === role)?.key ?? cluster.place;
 }
 
-/** Where the number of a role's instances is said: on Kubernetes `replicas`, else the key of the section. */
+/** Returns the place that gives the number of a role's instances: `replicas` on Kubernetes, or else the section's key. */
 export function countPlace(cluster: Cluster, role: Role): Place {
   if (!onKubernetes(cluster)) return sectionKey(cluster, role);
   return cluster.instances.find((instance) => instance.role === role)?.head ?? sectionKey(cluster, role);

@@ -3,16 +3,16 @@ import type { Violation } from './rule';
 
 type Judge<Item> = (item: Item) => Iterable<Violation>;
 
-/** What a judge said of an item: nothing is kept of those that had nothing to say. */
+/** The violations or the exception of one judge for one item. Empty results are not stored. */
 type Judged = { readonly judge: number } & (
   | { readonly violations: readonly Violation[] }
   | { readonly thrown: unknown }
 );
 
 /**
- * For rules that look at one item of a list at a time. What they say of an item is kept with it, since a keystroke
- * changes one of a thousand, and a list is gone through once for all of the rules. A judge that throws does so in
- * its own rule alone.
+ * Returns a function that registers judges, which are rules that check one item of a list at a time. One pass over a
+ * list serves all judges. Results are cached for each item, because a keystroke changes one item of a thousand. An
+ * exception is rethrown only in the rule of the judge that threw it.
  */
 export function sweeper<Item extends object>() {
   const judges: Judge<Item>[] = [];
@@ -51,7 +51,7 @@ export function sweeper<Item extends object>() {
   };
 }
 
-/** Shared by the many items of which nothing is said. */
+/** An empty list that the items without results share. */
 const nothing: readonly Judged[] = [];
 
 function hear<Item>(judge: Judge<Item>, at: number, item: Item): Judged | undefined {

@@ -1,4 +1,4 @@
-/** Decides for all rules whether a fix stays safe while the cluster's version is not known. */
+/** Decides for all rules whether a fix is still safe if the cluster's version is unknown. */
 
 import { remembered } from '../base/collections/remembered';
 import { isKnownRelease, oldestKnown } from '../base/facts/versions';
@@ -7,8 +7,8 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 
 /**
- * Returns one rule's findings. Where the version is assumed, or is one that we do not know, `run` runs the rule again for the oldest
- * known release. A fix that it does not offer there depends on the version, and is left to the user's choice.
+ * Returns one rule's findings. If the version is assumed or unknown, the rule runs again for the oldest known
+ * release. A safe fix that is not offered for that release depends on the version, so it is no longer marked as safe.
  */
 export function withVersionDoubts(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
   const findings = run(cluster);
