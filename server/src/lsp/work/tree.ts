@@ -11,14 +11,14 @@ import { type VerdictAsked, verdict } from './verdict';
 
 export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
 
-/** Returns a cluster with the verdict of its first lens. Below it stand the news of its second lens, and its parts. */
+/** Returns the side bar's row for a cluster, with its overall verdict. Its children are the second verdict and its parts. */
 export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {
   const { path } = asked;
   const { plans, lines } = analysis;
   const cluster = subjectsOf(analysis, path)[asked.cluster];
   const index = lines.get(path);
   if (cluster === undefined || index === undefined) return undefined;
-  // Places are read before the first pause, since a later question moves them.
+  // Read the places before the first `yield`, because a later question may move them.
   const start = isIn(cluster.place, path) ? toRange(cluster.place, index).start : { line: 0, character: 0 };
   const children = unanswerable(cluster, analysis)
     ? []

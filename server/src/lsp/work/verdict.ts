@@ -10,18 +10,18 @@ import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
 
 export interface VerdictAsked extends Asked {
-  /** Of the clusters that the document is about, from 0. */
+  /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
 }
 
 /** The overall verdict on a cluster, as its first lens and the side bar show it. */
 export interface Verdict extends Omit<LensAnswer, 'markdown'> {
   readonly status: OutcomeStatus;
-  /** With its mark. */
+  /** The full headline, with its mark. */
   readonly headline: string;
-  /** `objectives.rto` has yet to be simulated, so the titles have no tick. */
+  /** True if `objectives.rto` has not been simulated yet. The titles then have no tick. */
   readonly isPending?: boolean;
-  /** Survival, or capacity where the verdict is that of survival. Absent where nothing is known of capacity. */
+  /** The second verdict: capacity if the main verdict is survival, and otherwise survival. Absent if capacity is unknown. */
   readonly other?: OtherVerdict;
 }
 
@@ -29,7 +29,7 @@ interface OtherVerdict extends Headline, Omit<LensAnswer, 'markdown'> {}
 
 const judged = new Lately<VerdictParts>(8);
 
-/** Returns the overall verdict. By default it simulates nothing, so that a lens can wait for it. */
+/** Returns the overall verdict. By default it runs no simulation, so it is fast enough for a lens. */
 export function* verdict(
   analysis: Analysis,
   { path, language, cluster: index }: VerdictAsked,
@@ -69,7 +69,7 @@ export function* verdict(
   };
 }
 
-/** Good news has no mark here, so that a tick never stands beside a worse verdict. */
+/** Returns the second verdict. A passing one has no mark, so that a tick never appears beside a worse verdict. */
 function otherVerdict(
   { status, headline, short = headline }: Headline,
   tab: 'capacity' | 'failures',

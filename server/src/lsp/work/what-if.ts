@@ -15,10 +15,10 @@ export interface WhatIfAsked extends Asked {
   readonly stage: WhatIfStage | undefined;
 }
 
-/** The cluster that was asked about last. Its files stay the same during a drag, so "before" is worked out once. */
+/** A cache for the most recent cluster. Its files do not change while a slider is dragged, so "before" is computed once. */
 let last: { readonly basis: readonly unknown[]; readonly trial: WhatIf } | undefined;
 
-/** The markup of the parts of the tab *Capacity* for other values. Nothing where the files lack the cluster. */
+/** Returns the markup of the *Capacity* tab's parts for other values, or undefined if the files lack the cluster. */
 export function* whatIf(
   analysis: Analysis,
   { path, language, cluster: id, wanted, form, stage }: WhatIfAsked,

@@ -12,9 +12,9 @@ import { verdict } from './verdict';
 import { whatIf } from './what-if';
 
 /**
- * The long work of the language server. Whatever may take more than 50 ms is here, since all of it runs in a worker where
- * there is one. Each is a generator, so that it can be given up between two steps; a number that it yields is the share
- * that is done, and a promise is waited for. What it is asked and what it answers is plain data: paths, names, texts.
+ * The works: all tasks of the language server that may take more than 50 ms. They run on the worker if there is one.
+ * Each is a generator, so it can be cancelled between steps. A yielded number is the completed fraction, and a
+ * yielded promise is awaited. Parameters and answers are plain data that can be posted between threads.
  */
 export const works = {
   verdict,
