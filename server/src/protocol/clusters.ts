@@ -1,21 +1,21 @@
 import type { ReportTab } from './requests';
 import type { RunCaption } from './run-caption';
 
-/** Asks for the clusters of a file, which need not be open. A cluster of several files is listed with the first of them. */
+/** Requests the clusters of a file, which need not be open. A cluster in several files is listed with its first file. */
 export const clustersRequest = 'regionwise/clusters';
 
 export interface ClustersParams {
   readonly uri: string;
-  /** Also asks for the verdict and the parts of each cluster, which takes longer. */
+  /** True to also request the verdict and the parts of each cluster, which takes longer. */
   readonly withTrees?: boolean;
   readonly simulated?: readonly SimulatedDown[];
-  /** As an earlier answer gave them, while no file has changed since. */
+  /** The scenario verdicts of an earlier answer. Pass them only if no file has changed since. */
   readonly judged?: JudgedScenarios | undefined;
-  /** With `withTrees`: also simulates the scenarios that `judged` lacks, which takes longest. */
+  /** True to also simulate the scenarios that `judged` lacks, which is slowest. It requires `withTrees`. */
   readonly judgesScenarios?: boolean;
 }
 
-/** By the path of the scenario. It passes as it does in the Test Explorer and by the exit code of `simulate`. */
+/** The verdict on each scenario, by path. `passes` agrees with the Test Explorer and with the exit code of `simulate`. */
 export type JudgedScenarios = Readonly<
   Record<
     string,
@@ -28,56 +28,56 @@ export type JudgedScenarios = Readonly<
   >
 >;
 
-/** What is down at the end of a simulation that the client shows. */
+/** The nodes that are down at the end of a simulation that the client displays. */
 export interface SimulatedDown {
-  /** As in `SimulateParams`. */
+  /** The document and the cluster, as in `SimulateParams`. */
   readonly uri: string;
   readonly cluster?: string | undefined;
-  /** As `OutcomeLine` has them. */
+  /** The ids of the instances that are down, as in `OutcomeLine`. */
   readonly down: readonly string[];
-  /** The parts that it takes down, as `--fail` takes them. Absent for a scenario, an operation, a partition and a bad disk. */
+  /** The failed parts, in the syntax of `--fail`. Absent for a scenario, an operation, a partition or a disk fault. */
   readonly fail?: readonly string[] | undefined;
   readonly caption?: RunCaption | undefined;
 }
 
 export interface ClustersAnswer {
   readonly clusters: readonly WorkspaceCluster[];
-  /** The URIs of the files that the answer rests on, by their paths. */
+  /** The URIs of the files that the answer depends on, by path. */
   readonly files: Readonly<Record<string, string>>;
   /** The verdicts on the scenarios that the trees show. */
   readonly judged?: JudgedScenarios;
-  /** Some scenario in the trees has no verdict yet. */
+  /** True if a scenario in the trees has no verdict yet. */
   readonly hasUnjudged?: boolean;
 }
 
 export interface WorkspaceCluster {
   readonly uri: string;
-  /** As `Run` takes it. Absent where the file has only one. */
+  /** The value for `Run.cluster`. Absent if the file has only one cluster. */
   readonly cluster?: string;
   readonly name: string;
-  /** The version, where a file gives it. */
+  /** The cluster's version, or an empty string if no file gives it. */
   readonly detail: string;
-  /** Of the file, as people read it. */
+  /** The display path of the file. */
   readonly path: string;
   readonly tree?: TreeRow;
 }
 
-/** A cluster, one of its failure domains, or its scenarios. */
+/** A row of the side bar: a cluster, a verdict, a failure domain, a group or a scenario. */
 export interface TreeRow {
   readonly kind: 'cluster' | 'verdict' | 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
-  /** The verdict of a cluster. A part has `failed` if all of it is down, and `warning` if some of it is. */
+  /** For a cluster, its verdict. For a part, `failed` if all of it is down, and `warning` if some of it is. */
   readonly status?: 'ok' | 'warning' | 'failed' | 'unknown';
-  /** The verdict in full, with its mark. A machine or a Pod has lines that say whether it can be taken down now. */
+  /** The full verdict, with its mark. For a machine or a Pod, it says whether that part can be taken down now. */
   readonly verdict?: string;
-  /** The status comes from a simulation alone. */
+  /** True if the status comes only from a simulation. */
   readonly isSimulated?: boolean;
-  /** Of a `verdict`, which is that of survival or of capacity: the tab of the report that explains it. */
+  /** For a `verdict` row (survival or capacity), the tab of the report that explains it. */
   readonly tab?: ReportTab;
-  /** As `Run` takes it. Absent where the row cannot fail, or is down already. */
+  /** The value for `Run.fail`. Absent if the row cannot fail or is already down. */
   readonly fail?: string;
-  /** From 0, in one of the answer's `files`. */
+  /** The row's position in one of the answer's `files`. Lines and characters are counted from 0. */
   readonly at?: { readonly path: string; readonly line: number; readonly character: number };
   readonly children: readonly TreeRow[];
 }

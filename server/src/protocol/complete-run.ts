@@ -1,6 +1,6 @@
 import type { Run, RunQuestion, ScenarioChoice } from './requests';
 
-/** The run with the answers to the questions of its scenario; undefined where the reader leaves one open. */
+/** Asks the questions of a scenario and returns the run with the answers, or undefined if the user cancels. */
 export async function completeRun(
   run: Run,
   { asks = [] }: ScenarioChoice,

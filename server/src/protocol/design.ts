@@ -1,29 +1,29 @@
-/** The request for designs, and where a client puts the files of the chosen one. */
+/** This module defines the request for designs, and chooses the paths for the files of a design. */
 import type { NewFile, ReportAnswer, TopologyQuestion, WorkDone } from './requests';
 
-/** Searches the designs for a plan. Nothing is written. The answer is null where the search is cancelled. */
+/** Searches the designs for a plan, and writes no files. The answer is null if the search is cancelled. */
 export const designRequest = 'regionwise/design';
 
-/** It has one of `uri` and `plan`. */
+/** The parameters of `regionwise/design`. Exactly one of `uri` and `plan` is set. */
 export interface DesignParams extends WorkDone {
-  /** Of a plan that is open. */
+  /** The URI of an open plan. */
   readonly uri?: string;
   /** The text of a plan. */
   readonly plan?: string;
   /** `tiup`, the default, or `kubernetes`. */
   readonly platform?: string;
   /**
-   * With it, the page has a form of the plan's answers. These are the ones that the reader changed, by the names of their
-   * controls. The page of a refused answer has the message and no designs.
+   * The form values that the user has changed, by control name. If this is set, the page includes a form of the plan.
+   * If a value is invalid, the page shows a message and no designs.
    */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** With `inputs`: the page has the form alone, and nothing is searched. */
+  /** True to return only the form, without a search. It requires `inputs`. */
   readonly onlyForm?: boolean;
-  /** Under it, `$/progress` brings a `DesignPage` whenever another design is found. Such a page has no files yet. */
+  /** The token under which `$/progress` sends a `DesignPage` for each design found. These pages have no files yet. */
   readonly partialResultToken?: string | number;
 }
 
-/** What `regionwise/newTopology` answers with `design`: at last either files, or what to ask `regionwise/design` for. */
+/** The answer of `regionwise/newTopology` with `design`: a question, the files, or parameters for `regionwise/design`. */
 export type WizardAnswer =
   | { readonly question: TopologyQuestion }
   | { readonly files: readonly NewFile[] }
@@ -31,35 +31,35 @@ export type WizardAnswer =
 
 export type DesignAnswer = { readonly problem: string } | DesignPage;
 
-/** A button of the page with `data-design` chooses the design with that index. */
+/** A page of designs. A button with `data-design` selects the design with that index. */
 export interface DesignPage extends ReportAnswer {
   readonly summary: string;
-  /** The recommended one first. Empty where no design meets the plan. The first file of each is its topology. */
+  /** The designs, the recommended one first. Empty if no design meets the plan. Each design's first file is its topology. */
   readonly designs: readonly {
     readonly label: string;
     readonly detail: string;
     readonly files: readonly NewFile[];
   }[];
-  /** What to do once the files are written. */
+  /** The instruction to show once the files are written. */
   readonly next: string;
 }
 
-/** The files of a design, and what to do once they are written. */
+/** The files of a design, and the instruction to show once they are written. */
 export interface ChosenDesign {
   readonly files: readonly NewFile[];
   readonly next: string;
 }
 
-/** The design of a button. Undefined where the page does not have it. */
+/** Returns the design with this index, or undefined if the page has none. */
 export function chosenDesign(page: DesignPage | undefined, index: number): ChosenDesign | undefined {
   const design = page?.designs[index];
   return page && design && { files: design.files, next: page.next };
 }
 
 /**
- * Gives the files of a design paths that overwrite nothing, relative to a folder. They belong together by their names: if one
- * is taken, all go into a new folder, `cluster` or `cluster-2` and so on. `empty` is the name of an empty file there that is to
- * become the topology.
+ * Returns the files of a design with relative paths that overwrite nothing. The files are linked by name, so if one
+ * name is taken, all move to a new folder: `cluster`, `cluster-2` and so on. `empty` names an existing empty file
+ * that should become the topology.
  */
 export async function withFreePaths(
   files: readonly NewFile[],
@@ -76,7 +76,7 @@ export async function withFreePaths(
   }
 }
 
-/** The comments of the files name the topology and the plan too. */
+/** Renames the topology and its plan, also inside the texts, because their comments mention both names. */
 function renamed(files: readonly NewFile[], topology: string): NewFile[] {
   const plan = `${topology.replace(/\.ya?ml$/i, '')}.plan.yaml`;
   const rename = (text: string) =>

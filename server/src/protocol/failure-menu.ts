@@ -1,23 +1,23 @@
-/** What *Simulate Failure…* asks, in the language of the document. */
+/** This module defines the menu of *Simulate Failure…*. Its texts are in the language of the document. */
 import type { DomainsAnswer, DomainsParams, Run } from './requests';
 
 export interface MenuParams extends DomainsParams {
-  /** The failure on show, whose parts the menu then has in `down`. */
+  /** The currently displayed failure. The menu lists its parts in `down`. */
   readonly shown?: Run | undefined;
 }
 
 /** The whole answer of `regionwise/domains`. */
 export interface MenuAnswer extends DomainsAnswer {
-  /** Absent where nothing can be simulated. */
+  /** The menu, or undefined if nothing can be simulated. */
   readonly menu?: FailureMenu;
 }
 
 export interface FailureMenu {
-  /** Each thing that can fail, once, coarse to fine. */
+  /** The parts that can fail, coarse to fine, each listed once. */
   readonly parts: readonly FailurePart[];
-  /** The parts that are down in the failure on show. */
+  /** The parts that are down in the currently displayed failure. */
   readonly down: readonly Pick<FailurePart, 'path' | 'label' | 'nodes' | 'cluster'>[];
-  /** The first is the usual one. */
+  /** The kinds of failure. The first is the default. */
   readonly kinds: readonly FailureKind[];
   readonly words: Readonly<Record<MenuWord, string>>;
 }
@@ -38,39 +38,39 @@ export type MenuWord =
   | 'scenariosDetail';
 
 export interface FailurePart {
-  /** As `--fail` takes it. */
+  /** The part in the syntax of `--fail`. */
   readonly path: string;
-  /** As people name it: `Zone z1`, `h1 (10.0.1.3)`, `TiKV 10.0.1.3:20161`. */
+  /** The display name, such as `Zone z1`, `h1 (10.0.1.3)` or `TiKV 10.0.1.3:20161`. */
   readonly label: string;
-  /** What falls with it, and where a machine stands: `1 TiKV · 1 PD · z1`. */
+  /** The nodes that fail with the part and, for a machine, its location: `1 TiKV · 1 PD · z1`. */
   readonly detail: string;
-  /** The heading that it is listed under: `Zones`, `Machines`. */
+  /** The heading under which the part is listed, such as `Zones` or `Machines`. */
   readonly group: string;
-  /** The ids of the nodes that fail with it. */
+  /** The ids of the nodes that fail with the part. */
   readonly nodes: readonly string[];
   readonly hasStores: boolean;
-  /** TiFlash's bucket on S3, which fails in only one way. */
+  /** True for TiFlash's bucket on S3, which has only one kind of failure. */
   readonly isBucket?: true;
-  /** Which cluster, where the document has several. */
+  /** The id of the part's cluster, if the document has several. */
   readonly cluster?: string;
 }
 
 export interface FailureKind {
-  /** As `--how` takes it. */
+  /** The value for `--how`. */
   readonly how: string;
   readonly label: string;
   readonly detail: string;
-  /** Only the disks of TiKV and TiFlash are simulated. */
+  /** True for a disk fault, because only the disks of TiKV and TiFlash are simulated. */
   readonly needsStores: boolean;
 }
 
-/** The kinds of failure that can happen to each of the parts. */
+/** Returns the kinds of failure that apply to all of the parts. */
 export function kindsFor({ kinds }: FailureMenu, parts: readonly FailurePart[]): FailureKind[] {
   if (parts.some(({ isBucket }) => isBucket)) return kinds.slice(0, 1);
   return kinds.filter(({ needsStores }) => !needsStores || parts.every(({ hasStores }) => hasStores));
 }
 
-/** The clusters to choose from first, since parts that fail together belong to one. None where the document has one. */
+/** Returns the clusters to choose from first, since a failure affects only one. Empty if the document has one cluster. */
 export function clustersIn({ parts }: FailureMenu): string[] {
   return [...new Set(parts.flatMap(({ cluster }) => cluster ?? []))];
 }

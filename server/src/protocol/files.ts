@@ -1,33 +1,33 @@
-/** The requests with which the server asks the client for files. */
+/** This module defines the requests with which the server asks the client for files. */
 
 import type { FileRead } from '../files/read-text';
 
 /**
- * The server asks the client for a file that belongs to an open document and is not open itself: the plan of a
- * topology, the topology of a plan, the base of a scale-out file. Only sent where `readsFiles` was given at
- * the start. For what changes later there is `workspace/didChangeWatchedFiles`.
+ * Asks the client for a closed file that belongs to an open document, such as a topology's plan or a scale-out file's
+ * base. The server sends it only if the client set `readsFiles`. The client reports later changes with
+ * `workspace/didChangeWatchedFiles`.
  */
 export const readFileRequest = 'regionwise/readFile';
 
 export interface ReadFileParams {
   readonly uri: string;
-  /** A larger file need not be read. */
+  /** The size limit in bytes. The client need not read a larger file. */
   readonly bytesMost: number;
 }
 
-/** The text, or why the file cannot be read. Null where there is no such file. */
+/** The text, or the reason why the file cannot be read. Null if the file does not exist. */
 export type ReadFileAnswer = FileRead | null;
 
 /**
- * The server asks the client what files are in the folder of an open manifest, since several may describe one
- * cluster. Only sent where `listsFolders` was given at the start.
+ * Asks the client for the files in the folder of an open manifest, because several files may describe one cluster.
+ * The server sends it only if the client set `listsFolders`.
  */
 export const listFolderRequest = 'regionwise/listFolder';
 
 export interface ListFolderParams {
-  /** Ends in a slash. */
+  /** The URI of the folder, with a trailing slash. */
   readonly uri: string;
 }
 
-/** The names of the files right in it; nothing where there is no such folder. */
+/** The names of the files directly in the folder. Null if the folder does not exist. */
 export type ListFolderAnswer = { readonly names: readonly string[] } | null;

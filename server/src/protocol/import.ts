@@ -1,23 +1,23 @@
-/** The request that turns pasted output into files. */
+/** This module defines the request that turns pasted output into files. */
 import type { NewFile } from './requests';
 
-/** Reads the output of TiUP, pd-ctl, kubectl or a SQL client, or a schema. Nothing is written. */
+/** Parses a schema or the output of TiUP, pd-ctl, kubectl or a SQL client. The server writes no files. */
 export const importRequest = 'regionwise/import';
 
 export interface ImportParams {
   readonly text: string;
-  /** Answer null, not a problem, where the text is no such output: for a client that asks after every paste. */
+  /** True to receive null instead of a problem for unrecognised text. This suits a client that asks after every paste. */
   readonly quiet?: boolean;
-  /** The URI of a topology or a plan. If an import wrote it, and the text is of the same cluster, the text is added to it. */
+  /** The URI of a topology or a plan. If an import created it from the same cluster, the text is added to that import. */
   readonly into?: string;
 }
 
 export interface ChangedFile extends NewFile {
-  /** The text that it replaces. Absent for a new file. */
+  /** The file's previous text. Absent for a new file. */
   readonly before?: string;
 }
 
-/** What was found and what is missing. The page has `{{nonce}}` to be filled in, as that of a report. */
+/** A page that lists what was found and what is missing. The client must fill in `{{nonce}}`, as for a report. */
 export interface ImportPage {
   readonly title: string;
   readonly html: string;
@@ -26,13 +26,13 @@ export interface ImportPage {
 export type ImportAnswer =
   | { readonly problem: string }
   | {
-      /** The first is the topology, or the plan where the text has no nodes. Of an addition, only those that change. */
+      /** The topology comes first, or the plan if the text has no nodes. An addition lists only the files that change. */
       readonly files: readonly ChangedFile[];
-      /** The text was added to the cluster of `into`. The names of the files start at its folder. */
+      /** True if the text was added to the cluster of `into`. File names are then relative to that cluster's folder. */
       readonly isAddition?: true;
-      /** The name of the cluster, where the text has it. */
+      /** The name of the cluster, if the text has one. */
       readonly name?: string;
-      /** What the text does not say and how to get it, and what else the reader should know. */
+      /** Warnings for the user, such as which facts are missing and how to get them. */
       readonly warnings: readonly string[];
       readonly page: ImportPage;
     };

@@ -1,8 +1,8 @@
-/** Bad news about a section, which a client may draw in colour behind its key. A lens carries it as `data.note`. */
+/** A warning or failure about a section, which a client may draw after the section's key. A lens has it in `data.note`. */
 export interface LensNote {
   readonly status: 'warning' | 'failed';
-  /** With its mark. */
+  /** The text, with its mark. */
   readonly text: string;
-  /** How far the key is above the line of the lens. It is 0 unless another row of lenses took the key's line. */
+  /** The number of lines from the key down to the lens. It is 0 unless another row of lenses took the key's line. */
   readonly linesAbove: number;
 }

@@ -1,12 +1,12 @@
 /**
- * For the scripts in a page: the report's own, and those that an editor adds. An editor swaps parts of a page while it is
- * open, so they listen on the document and keep no element.
+ * This module has event helpers for the scripts of a page: the report's own, and those that an editor adds. An editor
+ * replaces ("swaps") parts of an open page, so scripts listen on the document and do not keep references to elements.
  */
 
-/** Sent to the document once a newer answer stands in the page. */
+/** The event that the document receives after parts of the page have been replaced. */
 export const swapEvent = 'swap';
 
-/** Hears the events of all elements that match, also of those that come later. */
+/** Listens for an event on all elements that match the selector, including elements that are added later. */
 export function on<Type extends keyof DocumentEventMap>(
   type: Type,
   selector: string,
@@ -18,7 +18,7 @@ export function on<Type extends keyof DocumentEventMap>(
   });
 }
 
-/** Prepares all elements that match, now and after each swap. A swap undoes what a script has changed. */
+/** Calls `each` for all matching elements, now and after every swap, because a swap discards a script's changes. */
 export function prepare(selector: string, each: (element: HTMLElement) => void): void {
   const all = () => {
     for (const element of document.querySelectorAll<HTMLElement>(selector)) each(element);

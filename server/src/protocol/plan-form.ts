@@ -1,37 +1,38 @@
-/** The request behind *Size this cluster…* and the chips of a report. */
+/** This module defines the request behind *Size this cluster…* and the chips of a report. */
 
 import type { ActionEdit } from './report-action';
 
 /**
- * Returns the form for the plan of a document's cluster, and the edit that writes what was typed into it. The client
- * applies the edit and asks again; the page without an edit has the verdict. Nothing is written or remembered.
+ * Requests the form for the plan of a document's cluster, and the edit that writes the form's inputs. The client
+ * applies the edit and asks again. An answer without an edit has the verdict. The server writes no files and keeps no
+ * state.
  */
 export const planFormRequest = 'regionwise/planForm';
 
 export interface PlanFormParams {
   readonly uri: string;
-  /** The id of one of its clusters. Default: the first. */
+  /** The id of one of the document's clusters. The default is the first. */
   readonly cluster?: string | undefined;
-  /** The fields that the user has changed, by their names. */
+  /** The fields that the user has changed, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** The `base` of the first answer. The inputs are written into this text, so one that is taken back leaves no trace. */
+  /** The `base` of the first answer. All inputs are written into this text, so a cleared input leaves no trace. */
   readonly base?: string | undefined;
-  /** The keys of the plan whose fields get the focus. */
+  /** The plan keys whose fields are highlighted. The first receives the focus. */
   readonly keys?: readonly string[] | undefined;
-  /** Leaves out the verdict, so that the page comes at once. */
+  /** True to omit the verdict, so that the page arrives without delay. */
   readonly onlyForm?: boolean;
 }
 
 export interface PlanForm {
   readonly title: string;
   readonly html: string;
-  /** The plan as it is now. Its text is empty if it does not exist yet. */
+  /** The current plan. Its text is empty if it does not exist yet. */
   readonly plan: { readonly uri: string; readonly text: string };
   readonly base: string;
-  /** The text of the plan with all inputs that can be read. `edit` leads to it, and is absent if the plan has it already. */
+  /** The plan's text with all valid inputs. `edit` produces this text, and is absent if the plan already has it. */
   readonly written: string;
   readonly edit?: ActionEdit;
-  /** The names of the inputs that cannot be read. */
+  /** The names of the invalid inputs. */
   readonly refused: readonly string[];
 }
 

@@ -1,32 +1,33 @@
-/** *Size this cluster…* one question at a time, for a client that cannot show the page of `regionwise/planForm`. */
+/** This module offers *Size this cluster…* as single questions, for clients that cannot show `regionwise/planForm`. */
 import type { TopologyQuestion } from './requests';
 
 /**
- * Asks for what the files of a document's cluster do not say. The server answers with a question as long as one is open;
- * its answer goes into `answers` under the question's `id`, which is a key of the plan. A refused answer brings the same
- * question with a `problem`, so a client can check a text while it is typed. Nothing is written or remembered.
+ * Requests the facts that the files of a document's cluster lack. The server returns the next unanswered question.
+ * The client adds the answer to `answers` under the question's `id`, which is a plan key, and asks again. An invalid
+ * answer returns the same question with a `problem`, so a client can validate text during typing. The server writes
+ * no files and keeps no state.
  */
 export const planQuestionsRequest = 'regionwise/planQuestions';
 
 export interface PlanQuestionsParams {
   readonly uri: string;
-  /** `unknown` answers any question, and writes nothing. */
+  /** The answers so far, by question id. The answer `unknown` skips a question without writing a value. */
   readonly answers?: Readonly<Record<string, string>>;
-  /** Asks only for these keys, such as `workload.data`, also if the plan has them. */
+  /** If set, only these keys are asked for, such as `workload.data`, even if the plan already has them. */
   readonly keys?: readonly string[];
 }
 
 export type PlanQuestionsAnswer = { readonly question: TopologyQuestion } | PlanEdit | PlanUnchanged;
 
-/** What the answers change in the plan: one stretch of its text. */
+/** The edit that writes the answers into the plan. It replaces a single range. */
 export interface PlanEdit {
   readonly uri: string;
-  /** The file must be created first. */
+  /** True if the file must be created first. */
   readonly isNew: boolean;
   readonly edit: { readonly range: Record<'start' | 'end', Position>; readonly newText: string };
 }
 
-/** There is nothing to write. The message says why. */
+/** The answer if there is nothing to write. The message gives the reason. */
 export interface PlanUnchanged {
   readonly message: string;
 }

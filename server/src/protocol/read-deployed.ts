@@ -1,6 +1,6 @@
 import type { Deployed } from './requests';
 
-/** The argument of a command or a request; nothing where it has another shape. */
+/** Validates an argument of a command or a request. Returns undefined if it is not a `Deployed`. */
 export function readDeployed(value: unknown): Deployed | undefined {
   if (typeof value !== 'object' || value === null || !('kind' in value) || !('at' in value)) return undefined;
   const { kind, at } = value;

@@ -1,6 +1,6 @@
 import type { Run } from './requests';
 
-/** The run in which a part or a list of parts fails. Nothing where the arguments of a command name none. */
+/** Returns the run for a command's arguments, or undefined if `fail` is not a string or a non-empty list of strings. */
 export function readFailure(fail: unknown, cluster?: unknown, how?: string): Run | undefined {
   const given: readonly unknown[] = Array.isArray(fail) ? fail : [fail];
   const parts = given.filter((part) => typeof part === 'string');

@@ -1,19 +1,19 @@
-/** The request behind the buttons of a report that change files. */
+/** This module defines the request behind the report's buttons that change files. */
 
 import type { TextEdit } from 'vscode-languageserver';
 import type { TopologyQuestion } from './requests';
 import type { Rollout, WhatIfAction } from './what-if';
 
 /**
- * Works out what a button of the report does, from the texts as they are now. The server answers with a question as long
- * as one is open, as for `regionwise/planQuestions`. Nothing is written or remembered.
+ * Computes the effect of a report's button from the current texts. The server may first return questions, as for
+ * `regionwise/planQuestions`. It writes no files and keeps no state.
  */
 export const reportActionRequest = 'regionwise/reportAction';
 
 export interface ReportActionParams {
-  /** The document of the report. */
+  /** The URI of the report's document. */
   readonly uri: string;
-  /** The id of one of its clusters. Default: the first. */
+  /** The id of one of the document's clusters. The default is the first. */
   readonly cluster?: string;
   /** The JSON in the button's `data-act`. */
   readonly action: ReportAction;
@@ -22,31 +22,31 @@ export interface ReportActionParams {
 
 export type ReportAction = FixAction | OrderAction | ZonesAction | AskAction | WhatIfAction;
 
-/** Applies a quick fix of a finding. */
+/** The action that applies a quick fix of a finding. */
 export interface FixAction {
   readonly kind: 'fix';
   readonly path: string;
   readonly code: string;
-  /** Of the finding and the fix's edits. If no fix has it any more, the page was outdated. */
+  /** A hash of the finding and the fix's edits. If no current fix has this hash, the page is outdated. */
   readonly digest: string;
 }
 
-/** Adds the nodes that the sizing orders. */
+/** The action that adds the nodes that `size` recommends. */
 export interface OrderAction {
   readonly kind: 'order';
-  /** Of the edits, as for a fix. */
+  /** A hash of the edits, which detects an outdated page. */
   readonly digest: string;
 }
 
-/** Writes the zones that the subnets suggest into the plan. */
+/** The action that writes the zones guessed from subnets into the plan. */
 interface ZonesAction {
   readonly kind: 'zones';
 }
 
-/** Asks for keys of the plan. A client that can show pages opens `regionwise/planForm` for them instead of sending this. */
+/** The action that asks for plan keys. A client that can show pages opens `regionwise/planForm` instead of sending this. */
 export interface AskAction {
   readonly kind: 'ask';
-  /** Without them, it asks for all that the sizing lacks. */
+  /** The keys to ask for. The default is all keys that sizing lacks. */
   readonly keys?: readonly string[];
 }
 
@@ -59,14 +59,17 @@ export type ReportActionAnswer =
 export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */
   readonly edit: { readonly documentChanges: readonly (NewDocument | DocumentEdit)[] };
-  /** The text that the edits of each closed file were made from, by URI. The client must not apply them to another. */
+  /**
+   * The text that the edits of each closed file are based on, by URI. The client must not apply them to a different
+   * text.
+   */
   readonly closedTexts: Readonly<Record<string, string>>;
-  /** What the client shows afterwards, in the document's language. */
+  /** The messages and button labels that the client shows afterwards, in the document's language. */
   readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>> & {
-    /** What the edit means for the cluster. It follows `done`. */
+    /** A sentence about the edit's effect on the cluster, shown after `done`. */
     readonly note?: string;
   };
-  /** The edit changes the cluster. Once it is applied, the client shows what `regionwise/change` answers to this. */
+  /** Set if the edit changes the cluster. After applying the edit, the client passes this to `regionwise/change`. */
   readonly rollout?: Rollout;
 }
 

@@ -1,18 +1,18 @@
 import type { ReportAnswer } from './requests';
 
-/** What `regionwise/report` and `regionwise/simulate` add for a client that keeps the page up to date. */
+/** The fields that `regionwise/report` and `regionwise/simulate` add for a client that keeps the page up to date. */
 export interface ReportPage extends ReportAnswer {
-  /** The URIs of the files of its clusters. */
+  /** The URIs of the files of the page's clusters. */
   readonly sources?: readonly string[];
-  /** One of its files has a syntax error, so the page describes only what could be read. */
+  /** Set if one of these files has a syntax error. The page then describes only what could be read. */
   readonly broken?: BrokenFile;
 }
 
 export interface BrokenFile {
-  /** Names the file, the line and the error. */
+  /** A sentence that names the file, the line and the error. */
   readonly sentence: string;
-  /** One of the answer's `files`. */
+  /** A key of the answer's `files`. */
   readonly path: string;
-  /** From 0. */
+  /** The line, counted from 0. */
   readonly line: number;
 }

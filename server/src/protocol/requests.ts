@@ -1,69 +1,69 @@
-/** The custom requests of the language server. The extension imports only this folder. Other clients rely on these shapes too. */
+/** This module defines the custom requests of the language server. The extension and other clients rely on these types. */
 
 import type { RunCaption } from './run-caption';
 
-/** A request that takes long may name a progress, as those of the protocol may: then it tells there how far it is. */
+/** The parameters of a slow request. As in LSP, the server reports progress under `workDoneToken`. */
 export interface WorkDone {
   readonly workDoneToken?: string | number;
 }
 
-/** Asks for the report of a document's cluster as one self-contained HTML page. */
+/** Requests the report of a document's cluster as one self-contained HTML page. */
 export const reportRequest = 'regionwise/report';
 
 export const reportTabs = ['overview', 'failures', 'capacity', 'findings'] as const;
 
 export type ReportTab = (typeof reportTabs)[number];
 
-/** Where a report opens: on a tab, or at the unfolded bill in the overview. */
+/** The place at which a report opens: a tab, or the expanded bill in the overview. */
 export type ReportPlace = ReportTab | 'bill';
 
-/** The tab that an argument of a command names; nothing for any other value. */
+/** Validates a command's argument. Returns undefined if it is not the name of a tab. */
 export function readTab(value: unknown): ReportTab | undefined {
   return reportTabs.find((tab) => tab === value);
 }
 
 export interface ReportParams extends WorkDone {
   readonly uri: string;
-  /** The tab on which the page opens; without it, the overview. */
+  /** The tab on which the page opens. The default is the overview. */
   readonly tab?: ReportTab | undefined;
 }
 
 /**
- * The page needs no script of ours to lead back into the source: whoever shows it makes every element with
- * `data-line` (from 0, with `data-character` and, for another file than the report's own, `data-path`) a link
- * to that place. Such elements are buttons or anchors, so that the keyboard reaches them.
+ * A report page. The client turns every element with `data-line` into a link to the source. Such an element also has
+ * `data-character` (both count from 0), and `data-path` if it refers to another file than the report's own. These
+ * elements are buttons or anchors, so that they are reachable by keyboard.
  */
 export interface ReportAnswer {
   readonly title: string;
-  /** A whole page with styles and scripts inline, each with `nonce="{{nonce}}"` to be filled in. */
+  /** A complete page with inline styles and scripts. The client must fill in each `nonce="{{nonce}}"`. */
   readonly html: string;
-  /** The URI of every `data-path` that the page names; what is not here is not opened. */
+  /** The URI for every `data-path` in the page. The client must not open any other file. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** Sent after every analysis of an open document, for the language status item. */
+/** The notification that follows the analysis of an open document, for the language status item. */
 export const statusNotification = 'regionwise/status';
 
 export interface StatusParams {
   readonly uri: string;
-  /** `none`: not one of ours. */
+  /** The kind of the document, or `none` if Regionwise does not recognise it. */
   readonly kind: string;
   readonly version: string;
   readonly errors: number;
   readonly warnings: number;
   readonly sentence: string;
-  /** The overall verdict on the first cluster, with its mark; absent until that is known. */
+  /** The overall verdict on the first cluster, with its mark. Absent until it has been computed. */
   readonly headline?: string;
-  /** Clusters that the file describes, alone or with others, and their TiKV stores. */
+  /** The number of clusters that the file describes, alone or with other files, and the number of their TiKV stores. */
   readonly clusters?: number;
   readonly stores?: number;
-  /** The name of the plan that is read with it. */
+  /** The file name of the cluster's plan. */
   readonly plan?: string;
-  /** Of a file that looks like a topology and was not recognised: why not. */
+  /** For a file that looks like a topology, the reason why it was not recognised. */
   readonly unread?: string;
 }
 
-/** Asks for a documentation page of a rule as Markdown; the code as in the diagnostic. */
+/** Requests the page of a rule as Markdown, by the code of its diagnostic. */
 export const explainRequest = 'regionwise/explain';
 
 export interface ExplainParams {
@@ -74,7 +74,7 @@ export interface ExplainAnswer {
   readonly markdown: string;
 }
 
-/** Asks what can fail in a document's cluster, to choose from. */
+/** Requests the failure domains of a document's cluster, for the user to choose from. */
 export const domainsRequest = 'regionwise/domains';
 
 export interface DomainsParams {
@@ -83,22 +83,22 @@ export interface DomainsParams {
 
 export interface DomainsAnswer {
   readonly domains: readonly FailureChoice[];
-  /** Why none of them can be simulated: the file is only a part of a cluster. */
+  /** The reason why no domain can be simulated, if the file is only a part of a cluster. */
   readonly problem?: string;
 }
 
 export interface FailureChoice {
-  /** As `--fail` takes it: `zone=z1/host=h2`, `machine=10.0.0.1`. */
+  /** The domain in the syntax of `--fail`, such as `zone=z1/host=h2` or `machine=10.0.0.1`. */
   readonly path: string;
-  /** What falls with it: `3 TiKV · 1 PD · 1 TiDB`. */
+  /** The nodes that fail with the domain, such as `3 TiKV · 1 PD · 1 TiDB`. */
   readonly detail: string;
-  /** The kind of domain, to group by: `zone`, `machine`, `pd`… */
+  /** The level of the domain, for grouping, such as `zone`, `machine` or `pd`. */
   readonly level: string;
-  /** Which cluster, where the document has several. */
+  /** The id of the domain's cluster, if the document has several. */
   readonly cluster?: string;
 }
 
-/** Asks for the plan that a document's cluster lacks, as the file that it would be. Nothing is written. */
+/** Requests a draft of the plan for a document's cluster. The server writes no files. */
 export const newPlanRequest = 'regionwise/newPlan';
 
 export interface NewPlanParams {
@@ -107,17 +107,17 @@ export interface NewPlanParams {
   readonly key?: string;
 }
 
-/** Null where the document has no cluster, or no place beside it. */
+/** The draft of a plan. The answer is null if the document has no cluster or is untitled. */
 export interface NewPlanAnswer {
-  /** Where the plan belongs. */
+  /** The URI of the plan. */
   readonly uri: string;
-  /** What to write there; absent where a file is there already. */
+  /** The text to write. Absent if the file already exists. */
   readonly text?: string;
-  /** With `key`: the plan's whole text with that key, and the UTF-16 offset at which to type its value. */
+  /** If `key` was given: the plan's whole text with that key, and the UTF-16 offset at which to type its value. */
   readonly focus?: { readonly text: string; readonly offset: number };
 }
 
-/** Asks what can be played on a document's cluster: the scenarios in its folder that name it, and the usual ones. */
+/** Requests the scenarios for a document's cluster: the scenario files in its folder that name it, and the built-in ones. */
 export const scenariosRequest = 'regionwise/scenarios';
 
 export interface ScenariosParams {
@@ -131,34 +131,34 @@ export interface ScenariosAnswer {
 export interface ScenarioChoice {
   readonly label: string;
   readonly detail: string;
-  /** Where there are several, the reader chooses again: which zone, which store. */
+  /** The variants of the scenario, such as one per zone or store. If there are several, the user chooses one. */
   readonly runs: readonly { readonly label: string; readonly detail: string; readonly run: Run }[];
-  /** What the reader is asked after that. A client that does not ask gets the first choice of each. */
+  /** Further questions for the user. If the client skips them, the first choice of each applies. */
   readonly asks?: readonly RunQuestion[];
 }
 
 export interface RunQuestion {
   readonly key: 'rate' | 'duration';
   readonly title: string;
-  /** The first is suggested. Any other value may be typed. */
+  /** The suggested values, the default first. The user may type any other value. */
   readonly choices: readonly string[];
 }
 
-/** Asks for scenarios to start from, with `ScenariosParams`: of a topology, or of an empty scenario file. Nothing is written. */
+/** Requests scenario drafts for a topology or an empty scenario file, with `ScenariosParams`. The server writes no files. */
 export const newScenarioRequest = 'regionwise/newScenario';
 
 export interface NewScenarioAnswer {
-  /** None where no saved topology is at hand. */
+  /** The drafts. The list is empty if no saved topology is available. */
   readonly drafts: readonly {
     readonly label: string;
     readonly detail: string;
-    /** The empty file that was asked about, or one that does not exist yet. */
+    /** The file to write: the empty scenario file of the request, or a new file. */
     readonly uri: string;
     readonly text: string;
   }[];
 }
 
-/** Asks what a scenario file expects, with `ScenariosParams`. The file need not be open. */
+/** Requests the expectations of a scenario file, with `ScenariosParams`. The file need not be open. */
 export const expectationsRequest = 'regionwise/expectations';
 
 export interface ExpectationsAnswer {
@@ -167,89 +167,92 @@ export interface ExpectationsAnswer {
 
 export interface ExpectationLine {
   readonly text: string;
-  /** From 0. */
+  /** The line, counted from 0. */
   readonly line: number;
 }
 
-/** Plays a failure, an operation or a scenario. With a progress token, reports how far it is. */
+/** Simulates a failure, an operation or a scenario. Reports progress if the request has a progress token. */
 export const simulateRequest = 'regionwise/simulate';
 
 export interface SimulateParams extends WorkDone, Shown {
   readonly uri: string;
-  /** Only the verdict and `expect` are wanted. */
+  /** True to return only the verdict and `expect`, without the report. */
   readonly withoutReport?: boolean;
 }
 
-/** What a report shows: one run, or two side by side. */
+/** The runs that a report shows: one run, or two side by side. */
 export interface Shown extends Run {
   readonly compared?: Run;
 }
 
 export const runOperations = ['restart', 'scaleIn', 'growth', 'write'] as const;
 
-/** What is played: it has one of `fail`, `operation` and `scenario`. */
+/** The description of one simulation. Exactly one of `fail`, `operation` and `scenario` is set. */
 export interface Run {
-  /** As `--fail` and `--how` take them. The parts of a list fail at the same moment. */
+  /** The values of `--fail` and `--how`. The parts in a list fail at the same moment. */
   readonly fail?: string | readonly string[];
   readonly how?: string;
-  /** With `fail`: the plan's writes go on meanwhile. */
+  /** True if the plan's writes continue during the failure. It requires `fail`. */
   readonly writes?: boolean;
-  /** `restart` and `scaleIn`: of the store with the address in `store`; without one, of all TiKV. `growth`: a year of the plan's. */
+  /**
+   * The operation. `restart` and `scaleIn` apply to the store with the address `store`, or to all TiKV stores without
+   * it. `growth` simulates a year of the plan's growth.
+   */
   readonly operation?: (typeof runOperations)[number];
   readonly store?: string;
-  /** With `write`: as `table`, `rate` and `for` of `do: write` in a scenario. */
+  /** The parameters of `write`. They match `table`, `rate` and `for` of `do: write` in a scenario. */
   readonly table?: string;
   readonly rate?: string;
   readonly duration?: string;
-  /** The URI of a scenario file, which need not be open. It is played on the topology that it names. */
+  /** The URI of a scenario file, which need not be open. The scenario runs on the topology that it names. */
   readonly scenario?: string;
-  /** Which one, by its name or as `FailureChoice` has it, where the document has several clusters; without it, the first that has the domain. */
+  /** The cluster's name, or its id from `FailureChoice`. The default is the first cluster that has the domain. */
   readonly cluster?: string;
-  /** How long it lasts, in ms; without it, for good. */
+  /** The duration of the failure in milliseconds. Without it, the failure is permanent. */
   readonly healsMs?: number;
   readonly seed?: number;
 }
 
 export interface SimulateAnswer {
-  /** Why nothing was played; then the rest is empty. */
+  /** The reason why the simulation could not run. If this is set, the other fields are empty. */
   readonly problem?: string;
   readonly sentence: string;
   readonly caption?: RunCaption;
   /** The headline and the figures in one line, for a notification. */
   readonly summary?: string;
   readonly ok: boolean;
-  /** Of a scenario: the URI of its topology, and what became of its expectations, in their order. */
+  /** For a scenario: the URI of its topology, and the results of its expectations in file order. */
   readonly topology?: string;
   readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
-  /** What to draw on the lines of the instances, and of the scenario. */
+  /** The outcomes to draw on the lines of the instances and of the scenario. */
   readonly lines: readonly OutcomeLine[];
-  /** The whole report with the simulation in it, as in `ReportAnswer`. */
+  /** The whole report including the simulation, as in `ReportAnswer`. */
   readonly html: string;
   readonly title: string;
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** What became of what a line describes, to be drawn behind it: of one instance, or of all Pods of a component. */
+/** The outcome that the editor draws after a line, which describes one instance or all Pods of a component. */
 export interface OutcomeLine {
-  /** The file that it stands in; absent where that is the document itself. */
+  /** The URI of the line's file. Absent if that is the request's document. */
   readonly uri?: string;
-  /** From 0. */
+  /** The line, counted from 0. */
   readonly line: number;
   readonly text: string;
-  /** A longer text for the hover, Markdown. */
+  /** A longer text for the hover, in Markdown. */
   readonly hover: string;
   readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
-  /** The ids of its instances that are down at the end. */
+  /** The ids of the line's instances that are down at the end. */
   readonly down?: readonly string[];
 }
 
-/** Where the deployed version of a cluster is: in a revision of git, in the file at a URI, or in a folder of PD's dumps at a URI. */
+/** The deployed version of a cluster. `at` is a git revision, the URI of a file, or the URI of a folder of PD's dumps. */
 export interface Deployed {
   readonly kind: 'revision' | 'file' | 'dumps';
   readonly at: string;
 }
 
-/** Asks where the server has found a deployed version of a document, with `ChangeParams`. */
+/** Requests the deployed versions that the server can find for a document, with `ChangeParams`. */
 export const deployedRequest = 'regionwise/deployed';
 
 export interface DeployedAnswer {
@@ -260,42 +263,45 @@ export interface DeployedAnswer {
   }[];
 }
 
-/** Asks for the plan from the deployed version to a document's text. Its lenses compare with that version until it is closed. */
+/**
+ * Requests the change plan from a deployed version to a document's text. Its lenses then use that version until it is
+ * closed.
+ */
 export const changeRequest = 'regionwise/change';
 
 export interface ChangeParams extends WorkDone {
   readonly uri: string;
-  /** Without it, the one that was given last, else git's `HEAD`. */
+  /** The version to compare with. The default is the version given last, or else git's `HEAD`. */
   readonly deployed?: Deployed;
 }
 
 export type ChangeAnswer = { readonly problem: string } | ChangePlan;
 
-/** The page and the Markdown have the same boxes to tick, in the same order. */
+/** A change plan. The page and the Markdown have the same checkboxes, in the same order. */
 export interface ChangePlan extends ReportAnswer {
   readonly ok: boolean;
   readonly summary: string;
   readonly markdown: string;
 }
 
-/** The client says that the user now trusts the workspace. */
+/** The notification with which the client reports that the user now trusts the workspace. */
 export const trustNotification = 'regionwise/trust';
 
 /**
- * Asks for the files of a new cluster. The server answers with a question as long as one is open; its answer goes into
- * `answers` under the question's `id`. To go back, leave the last answer out.
+ * Requests the files of a new cluster. The server returns the next unanswered question. The client adds the answer to
+ * `answers` under the question's `id`, and asks again. To go back, the client omits the last answer.
  */
 export const newTopologyRequest = 'regionwise/newTopology';
 
 export interface NewTopologyParams {
   readonly answers: Readonly<Record<string, string>>;
-  /** What the topology is to be called; without it, a usual name that is not in `taken`. */
+  /** The file name of the topology. The default is a conventional name that is not in `taken`. */
   readonly name?: string;
   /** The names of the files in the folder. */
   readonly taken?: readonly string[];
-  /** Asks for the workload and not for the machines. The answer is then a `WizardAnswer`. */
+  /** True to ask about the workload instead of the machines. The answer is then a `WizardAnswer`. */
   readonly design?: boolean;
-  /** With `design`: the URI of a plan that has the workload already. */
+  /** With `design`: the URI of a plan that already has the workload. */
   readonly plan?: string;
 }
 
@@ -313,63 +319,66 @@ export interface TopologyQuestion {
   readonly id: string;
   readonly title: string;
   readonly choices: readonly { readonly value: string; readonly label: string; readonly detail: string }[];
-  /** The value of the choice that is right for most. */
+  /** The value of the default choice. */
   readonly suggested: string;
-  /** What else may be typed; absent where only the choices count. */
+  /** A hint for free text input. Absent if only the choices are allowed. */
   readonly hint?: string;
-  /** Why the answer that was given cannot be taken. */
+  /** The reason why the given answer is invalid. */
   readonly problem?: string;
-  /** From 1. */
+  /** The number of this question, counted from 1. */
   readonly step: number;
   readonly steps: number;
 }
 
-/** Commands that lenses and quick fixes carry. The server runs them, unless the client says `runsCommands`. */
+/** The commands of lenses and quick fixes. The server runs them, unless the client sets `runsCommands`. */
 export const commands = {
-  /** `[uri: string, place?: ReportPlace]`; without the first, the document of the active editor, or one that the reader chooses. */
+  /** Takes `[uri: string, place?: ReportPlace]`. Without `uri`, uses the active document or lets the user choose. */
   showReport: 'regionwise.showReport',
-  /** `[code: string]`; without it, the reader chooses among the codes found in the active document. */
+  /** Takes `[code: string]`. Without `code`, the user chooses among the codes found in the active document. */
   explainRule: 'regionwise.explainRule',
-  /** `[uri: string, fail: string | string[], cluster?: string]`; without the second, the reader chooses what fails. */
+  /** Takes `[uri: string, fail: string | string[], cluster?: string]`. Without `fail`, the user chooses what fails. */
   simulateFailure: 'regionwise.simulateFailure',
-  /** `[uri: string]` of a scenario, which is played; or of a topology, for which the reader chooses one. */
+  /** Takes `[uri: string]`. A scenario is simulated. For a topology, the user first chooses a scenario. */
   playScenario: 'regionwise.playScenario',
-  /** `[uri: string, key: string]`; with the second, only that key of the plan is asked for. */
+  /** Takes `[uri: string, key: string]`. With `key`, only that key of the plan is asked for. */
   sizeCluster: 'regionwise.sizeCluster',
-  /** `[uri: string]`; without it, the document of the active editor. */
+  /** Takes `[uri: string]`. The default is the active document. */
   createPlan: 'regionwise.createPlan',
-  /** `[uri: string]` of an empty document to be filled; without it, new files are made. */
+  /** Takes `[uri: string]` of an empty document to fill. Without `uri`, new files are created. */
   newTopology: 'regionwise.newTopology',
-  /** `[uri: string]` of a plan; without it, the document of the active editor. */
+  /** Takes `[uri: string]` of a plan. The default is the active document. */
   design: 'regionwise.design',
-  /** `[uri: string]` of a topology, beside which the scenario is made; or of an empty scenario file, which is filled. */
+  /** Takes `[uri: string]`. Creates a scenario beside a topology, or fills an empty scenario file. */
   newScenario: 'regionwise.newScenario',
-  /** `[uri: string, deployed: Deployed]`; without the second, the reader chooses. */
+  /** Takes `[uri: string, deployed: Deployed]`. Without `deployed`, the user chooses the version. */
   compareDeployed: 'regionwise.compareDeployed',
 } as const;
 
-/** The section of the settings, asked for with `workspace/configuration` for each document. */
+/** The settings section that the server requests with `workspace/configuration` for each document. */
 export const settingsSection = 'regionwise';
 
-/** What the section holds, as the extension's manifest declares it. */
+/** The contents of the settings section, as the extension's manifest declares them. */
 export interface Settings {
   /** `auto`, `en`, or the name of a catalogue, such as `zh-cn`. */
   readonly language: string;
   readonly codeLens: { readonly enabled: boolean };
 }
 
-/** Options that the client hands over at start. */
+/** The options that the client sends with `initialize`. */
 export interface InitializationOptions {
-  /** The editor's language, `zh-cn` or anything else for English. */
+  /** The editor's language. `zh-cn` selects Chinese, and any other value selects English. */
   readonly language?: string;
-  /** Where the client shows the rules' pages: the link of a diagnostic's code is this, the code and `.md`. */
+  /** The prefix of the client's rule pages. A diagnostic's code links to this prefix, followed by the code and `.md`. */
   readonly rulePages?: string;
-  /** The client answers `regionwise/readFile`. */
+  /** True if the client answers `regionwise/readFile`. */
   readonly readsFiles?: boolean;
-  /** The client answers `regionwise/listFolder`. */
+  /** True if the client answers `regionwise/listFolder`. */
   readonly listsFolders?: boolean;
-  /** The client runs the `commands` itself. VS Code refuses a server that offers what an extension has registered. */
+  /**
+   * True if the client runs `commands` itself. VS Code refuses a server that offers commands an extension has
+   * registered.
+   */
   readonly runsCommands?: boolean;
-  /** The server does not run git until `regionwise/trust` comes. */
+  /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */
   readonly untrusted?: boolean;
 }

@@ -1,6 +1,9 @@
 import type { NewFile, Run, WorkDone } from './requests';
 
-/** Asks for a failure as a scenario file that expects today's outcome. It belongs beside the topology. Nothing is written. */
+/**
+ * Requests a scenario file that repeats a failure and expects its current outcome. The client saves it beside the
+ * topology.
+ */
 export const saveScenarioRequest = 'regionwise/saveScenario';
 
 export interface SaveScenarioParams extends WorkDone {

@@ -1,9 +1,9 @@
-/** Asks which topology an open document is about: its own, that of a plan, or the one that a scenario names. */
+/** Requests the topology of an open document: the document itself, a plan's topology, or the one that a scenario names. */
 export const topologyRequest = 'regionwise/topology';
 
 export interface TopologyParams {
   readonly uri: string;
 }
 
-/** Null where the document belongs to no cluster. The topology need not be open. */
+/** The URI of the topology, which need not be open. Null if the document belongs to no cluster. */
 export type TopologyAnswer = { readonly uri: string } | null;
