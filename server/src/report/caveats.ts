@@ -2,8 +2,8 @@ import type { Summary } from '#core/present';
 import type { Links } from './links';
 
 /**
- * Moves the caveats from the notes into the fold of the assumptions, because the chips keep in view what can turn the headline
- * round. A saved page has no chips, so it keeps them.
+ * Moves the caveats from the notes into the collapsed assumptions section, because the chips already show the
+ * assumptions that can change the verdict. A saved page has no chips, so its caveats stay visible.
  */
 export function withCaveatsFolded(summary: Summary, { hrefOf }: Links): Summary {
   const { notes, sections } = summary;

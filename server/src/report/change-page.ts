@@ -1,4 +1,4 @@
-/** A change plan as a page for an editor, with boxes to tick. */
+/** This module draws a change plan as a page with checkboxes, for an editor. */
 
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
@@ -36,7 +36,7 @@ details { margin-top: 18px; }
 section details { margin: 8px 0 0 28px; border: 0; }
 `;
 
-/** The whole page, with `{{nonce}}` still to be filled in. `offersUndo`: it follows an edit that the editor can take back. */
+/** Returns the whole page, with `{{nonce}}` unfilled. `offersUndo` adds a button that undoes the preceding edit. */
 export function changePage(result: ChangeResult, language: Language, offersUndo = false): string {
   const { setup, rollback, refused, steps, assumptions } = result;
   const { outcome, diff = [], table } = changeSummary(result, language);

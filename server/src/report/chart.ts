@@ -1,28 +1,28 @@
-/** A line chart that takes the width that it gets, while its letters keep their size. */
+/** This module draws a line chart that scales to the available width while its text keeps its size. */
 
 import { width as columnsOf } from '#core/model';
 import { html, type Markup } from './markup';
 
-/** `x` is a share of the chart's width, 0..1; `y` is in the chart's unit. */
+/** A point of a chart. `x` is a fraction of the width, from 0 to 1, and `y` is in the chart's unit. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
 export interface Series {
-  /** Classes: a colour, and `area`, `band` or `dashed`. The points of a band go round it. */
+  /** The CSS classes: a colour, and `area`, `band` or `dashed`. The points of a band trace its outline. */
   readonly look: string;
   readonly points: readonly Point[];
-  /** Stays at a value until the next point, as a share that changes at an instant does. */
+  /** True to draw a step function, which keeps each value until the next point. */
   readonly steps?: boolean;
-  /** Stands on the plot, in the place of a legend. */
+  /** A label that is drawn on the plot instead of in a legend. */
   readonly label?: string;
 }
 
 export interface Tick {
   readonly x: number;
   readonly label: string;
-  /** What happens there. */
+  /** The name of the event at this tick. */
   readonly event?: string | undefined;
 }
 
@@ -30,35 +30,35 @@ export interface Limit {
   readonly y: number;
   readonly label: string;
   readonly look: string;
-  /** The label stands at the left end, for curves that crowd the right one. */
+  /** True to draw the label at the left end, if curves crowd the right end. */
   readonly isLeft?: boolean;
 }
 
 export interface Chart {
-  /** What a screen reader says. */
+  /** The description for a screen reader. */
   readonly label: string;
   readonly series: readonly Series[];
-  /** The most important first: of two that have no room side by side, the later is left out. */
+  /** The ticks, most important first. If two labels would overlap, the later tick is omitted. */
   readonly ticks: readonly Tick[];
-  /** The axis ends at the next round number. */
+  /** The highest value to show. The axis ends at the next round number. */
   readonly yMost: number;
-  /** Lines leave the plot at its top. Otherwise they run along it. */
+  /** True if lines are clipped at the top of the plot. Otherwise they are clamped to the top edge. */
   readonly isCut?: true;
-  /** Of the plot. An overlay needs the usual `height`. */
+  /** The height of the plot. A chart with an overlay must use the default `height`. */
   readonly heightPx?: number;
   readonly yLabel: (y: number) => string;
   readonly limits?: readonly Limit[];
-  /** Drawn over the plot. */
+  /** Markup that is drawn over the plot. */
   readonly overlay?: Markup;
 }
 
-/** Of the plot, in pixels. */
+/** The default height of the plot, in pixels. */
 export const height = 132;
-/** The least width of the plot, in pixels, for each class `room-N`. The style sheet shows one of them. */
+/** The minimum plot width in pixels for each set of axis labels (class `room-N`). The style sheet shows one set. */
 export const rooms = [260, 420, 600, 780, 980];
 const letterPx = 6.6;
 
-/** Round values from 0 to the first that is at least `most`, in at most `count` steps. */
+/** Returns round values from 0 up to the first that is at least `most`, in at most `count` steps. */
 export function roundTicks(most: number, count = 4): number[] {
   const power = 10 ** Math.floor(Math.log10(most / count));
   const step = power * ([1, 2, 5].find((one) => one * power * count >= most) ?? 10);
@@ -84,7 +84,8 @@ export function lineChart(chart: Chart): Markup {
       : undefined;
     return html`${area}<path class="${one.look}" d="${line}"/>`;
   });
-  // A label stands below its line where a curve ends above it, or another label needs the room.
+  // A limit's label goes below its line if it is the lowest limit, a curve or another limit is above it, and there is
+  // room.
   const ends = [...series.map(({ points }) => points.at(-1)?.y ?? 0), ...limits.map((limit) => limit.y)];
   const isBelow = (value: number) =>
     limits.every((other) => other.y >= value) && ends.some((end) => end > value) && y(value) < heightPx - 18;
@@ -95,7 +96,7 @@ export function lineChart(chart: Chart): Markup {
   return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg${isCut && html` class="cut"`} viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${marks}${lineLabels(series, y)}${axis(ticks, heightPx)}</svg>${overlay}</div>`;
 }
 
-/** Returns the labels of the lines, at one place where all lines are in the plot. The lowest line has its label below it. */
+/** Returns the labels of the lines, at an x position at which all lines are visible. The lowest line's label is below it. */
 function lineLabels(series: readonly Series[], y: (value: number) => number): Markup[] {
   const lines = series.filter(({ label }) => label !== undefined);
   const topAt = ({ points }: Series, x: number) => {
@@ -115,7 +116,7 @@ function lineLabels(series: readonly Series[], y: (value: number) => number): Ma
   });
 }
 
-/** The labels that fit below a plot of that height, for each width of the chart. */
+/** Returns the labels of the x axis, as one non-overlapping set for each width in `rooms`. */
 export function axis(ticks: readonly Tick[], heightPx = height): Markup[] {
   return rooms.map((roomPx, room) => {
     const taken: (readonly [number, number])[] = [];

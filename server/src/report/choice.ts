@@ -13,14 +13,14 @@ const messages = {
   simulate: tr('Simulate this failure'),
 };
 
-/** Returns the number of each instance in a drawing, `data-node`, by its id. S3 has the number after the last instance. */
+/** Returns the `data-node` number of each instance in a drawing, by id. S3 has the number after the last instance. */
 export function partNumbers(instances: readonly TopologyInstance[]): ReadonlyMap<string, number> {
   return new Map([...instances.map(({ id }) => id), bucketPath].map((id, at) => [id, at]));
 }
 
-/** What can fail alone in a drawing, and the answers that open next to a click. */
+/** Collects the clickable parts of a drawing, and the popup texts that describe the failure of each part alone. */
 export class Choices {
-  /** With their numbers. A thousand equal machines have one answer. */
+  /** The number of each distinct popup text, so that a thousand equal machines share one text. */
   private readonly answers = new Map<string, number>();
   private readonly known: ReadonlyMap<string, LoneResult>;
   private readonly numbers: ReadonlyMap<string, number>;
@@ -30,23 +30,24 @@ export class Choices {
     instances: readonly TopologyInstance[],
     private readonly view: View,
   ) {
-    // PD compares labels without case: results may spell a domain as another of its stores does.
+    // PD ignores the case of labels, so two stores may spell the same domain differently.
     this.known = new Map(alone.map((one) => [(one.domains[0] ?? '').toLowerCase(), one]));
     this.numbers = partNumbers(instances);
   }
 
-  /** The attributes that make a button of the part with these names and instances; nothing where no answer is known. */
+  /** Returns the attributes that turn a part into a button, or undefined if no result is known for its domains. */
   of(title: string, domains: readonly string[], inside: readonly TopologyInstance[]): Markup | undefined {
     const [found] = domains.flatMap((domain) => this.known.get(domain.toLowerCase()) ?? []);
     if (found === undefined) return undefined;
-    // A machine whose stores have different labels is drawn in several places.
+    // Include all members of the domain, because a machine whose stores have different labels is drawn in several
+    // places.
     const falling = new Set([...inside.map(({ id }) => id), ...found.members]);
     const nodes = [...falling].flatMap((id) => this.numbers.get(id) ?? []).join(' ');
     const label = formatIn(this.view.language)(messages.fail, { domain: title });
     return html`aria-label="${label}" tabindex="-1" data-fail="${found.domains[0]}" data-nodes="${nodes}" data-answer="${this.numberOf(found)}"`;
   }
 
-  /** Holds the answers of all buttons made so far. An editor shows the button that simulates. */
+  /** Returns the popup with the texts for all buttons created so far. Only an editor shows its *Simulate* button. */
   popup(cluster: string): Markup | undefined {
     if (this.answers.size === 0) return undefined;
     const { language } = this.view;
@@ -63,7 +64,7 @@ export class Choices {
   }
 }
 
-/** Each drawing of a cluster has the same answers, and so has the page after a click. */
+/** Returns the popup text for a failure. It is cached, because all drawings of a cluster use the same texts. */
 const answerOf = remembered((failure: LoneResult, given) => {
   const language = languageOfTag(given);
   const view: View = { language, id: '' };

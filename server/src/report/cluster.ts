@@ -1,4 +1,4 @@
-/** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
+/** This module draws one cluster in four tabs. Without scripts, and in print, the tabs appear one below the other. */
 
 import { type Language, type Template, tr, translate } from '#core/base';
 import type { ClusterReport, Headline, TopologyNode } from '#core/model';
@@ -33,7 +33,7 @@ const messages = {
   location: tr('Location'),
 };
 
-/** The headline of each tab but the overview. */
+/** Returns the headline of each tab except the overview. */
 export function outcomesOf(
   cluster: ClusterReport,
   language: Language,
@@ -101,7 +101,7 @@ export function clusterSection(
 ${bodies}</section>`;
 }
 
-/** The drawing in words. Each instance leads to its line. */
+/** Returns a collapsed table of all instances, as a text version of the drawing. Each instance links to its line. */
 function instanceFold({ path, topology }: ClusterReport, view: View): Markup {
   const { id, language } = view;
   const rows = instanceRows(topology, view);

@@ -10,14 +10,14 @@ const messages = {
   findings: tr('Findings'),
 };
 
-/** The variables that a page has fields for. A secret does not belong into a page. */
+/** The shell variables that a page has input fields for. Secrets have no field, because they must not be in a page. */
 const fieldLabels = {
   CLUSTER: tr('Cluster name'),
   NAMESPACE: tr('Namespace'),
   VERSION: tr('TiDB version'),
 };
 
-/** Returns the lines to run first, below a field for each name that they ask for. The page's script fills it into all commands. */
+/** Returns the setup commands, with a field for each variable that they need. The page's script fills in the values. */
 export function setupBlock(setup: readonly string[], { language, hrefOf }: View): Markup | undefined {
   if (setup.length === 0) return undefined;
   const fields = Object.entries(fieldLabels)
@@ -26,14 +26,14 @@ export function setupBlock(setup: readonly string[], { language, hrefOf }: View)
       ([name, label]) =>
         html`<label>${translate(label, language)}<input type="text" data-variable="${name}" autocomplete="off" spellcheck="false"></label>`,
     );
-  // In an editor, the field says what the shell's error message would.
+  // In an editor, drop the shell's error message, because the field already asks for the name.
   const lines = setup.map((line) =>
     hrefOf ? line : line.replace(/^(export CLUSTER="\$\{CLUSTER:\?).*/, '$1}"'),
   );
   return html`${fields.length === 0 ? undefined : html`<div class="names scripted">${fields}</div>`}${commandBlock(lines.join('\n'), language)}`;
 }
 
-/** Returns the button with which an editor shows the answer of a `regionwise` command about the same cluster. */
+/** Returns the button that shows, in an editor, the answer of a `regionwise` command about the same cluster. */
 export function commandButton(command: string, view: View): Markup {
   const { language, cluster } = view;
   const [, quoted, plain] = / --fail (?:'([^']*)'|(\S+))$/.exec(command) ?? [];
@@ -44,12 +44,12 @@ export function commandButton(command: string, view: View): Markup {
   return tabLink(tab, `${translate(messages[tab], language)} ›`, view);
 }
 
-/** A command for a shell, with a button that copies it. The button needs the page's script. */
+/** Returns a shell command with a copy button. The button needs the page's script. */
 export function commandBlock(command: string, language: Language, label: Template = messages.copy): Markup {
   return html`<div class="command"><code>${command}</code><button type="button" class="scripted" data-copied="${translate(messages.copied, language)}">${translate(label, language)}</button></div>`;
 }
 
-/** A button that copies a text which the page does not show. */
+/** Returns a button that copies a text that the page does not show. */
 export function copyButton(text: string, label: string, language: Language): Markup {
   return html`<button type="button" class="act scripted" data-text="${text}" data-copied="${translate(messages.copied, language)}">${label}</button>`;
 }

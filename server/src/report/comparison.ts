@@ -1,4 +1,4 @@
-/** Two runs side by side. */
+/** This module draws two simulations side by side. */
 
 import { printDuration, printShare, render, tr, trAs, translate } from '#core/base';
 import type { SimulateResult } from '#core/model';
@@ -17,12 +17,12 @@ const messages = {
   verdict: tr('Verdict'),
 };
 
-/** Disks whose fill changes by less than this need no curve beside their figures. */
+/** The minimum change in disk usage, as a fraction, for which the disk curve is drawn. */
 const fillLeast = 0.1;
 
 const looks = ['information', 'failed dashed'];
 
-/** The figures of their summaries in one table, and their curves on one axis. */
+/** Returns a table with the figures of all runs, and their curves on a shared time axis. */
 export function comparisonSection(runs: readonly SimulateResult[], view: View): Markup {
   const { language } = view;
   const summaries = runs.map((run) => simulateSummary(run, { language }));
@@ -78,7 +78,7 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
   return html`<div class="comparison"><h3 class="verdict">${translate(messages.title, language)}</h3>${tableBlock(table, view, 'answer')}${sides.length === 0 ? undefined : html`<div class="written sides">${sides}</div>`}${charts}</div>`;
 }
 
-/** Without a file, its first event tells one run from another. */
+/** Returns the name of a run: its scenario file, or else its failed parts and its first event. */
 function nameOf({ scenario, failure, failedNames, events: [first] }: SimulateResult): string {
   return (
     scenario?.split('/').at(-1) ??

@@ -1,14 +1,14 @@
-/** What a simulation measures over time. */
+/** This module defines the curves that a simulation measures over time. */
 
 import { type Template, tr } from '#core/base';
 import { hasKnownDisks, isInS3, type SimulateResult } from '#core/model';
 
-/** A share over time, in ms from the first event. It stays at a value until the next one. */
+/** A fraction over time, as a step function. `tMs` counts from the first event. */
 export type Shares = readonly { readonly tMs: number; readonly share: number }[];
 
 export interface Curve {
   readonly name: Template;
-  /** As `Series` has it. */
+  /** The CSS classes, as in `Series`. */
   readonly look: string;
   readonly sharesOf: (result: SimulateResult) => Shares;
 }
@@ -25,7 +25,10 @@ export const missingCopies: Curve = {
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };
 
-/** How full the disk of each store is at a time, in the order of `stores`. The data of all stores on that disk counts, unless it is in S3. */
+/**
+ * Returns the used fraction of each store's disk at a time, in the order of `stores`. The data of all stores on that
+ * disk counts, except data in S3.
+ */
 export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
   const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};
   const disks = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
@@ -35,7 +38,7 @@ export function diskShares({ curve, stores }: SimulateResult, tMs: number): numb
   return disks.map((disk) => sums.get(disk) ?? 0);
 }
 
-/** Empty where the amount of data or the size of a disk is assumed. */
+/** The curve of the fullest disk. It is empty if the amount of data or the size of a disk is only assumed. */
 export const fullestDisk: Curve = {
   name: tr('Fullest disk'),
   look: 'information',
@@ -44,7 +47,7 @@ export const fullestDisk: Curve = {
     const { curve, series, absences } = result;
     const fullestAt = (tMs: number) =>
       series?.findLast((point) => point.tMs <= tMs)?.fullest ?? Math.max(0, ...diskShares(result, tMs));
-    // A disk that a scenario fills is full of other files, which the samples do not count.
+    // A scenario fills a disk with other files, which the samples do not count.
     const filled = absences.filter(({ why }) => why === 'fullDisk');
     const times = [
       ...(series ?? curve).map(({ tMs }) => tMs),
@@ -63,7 +66,7 @@ export const fullestDisk: Curve = {
 
 export const allCurves = [failedRequests, missingCopies, fullestDisk];
 
-/** A share that changes by less than this looks like a straight line. */
+/** The smallest change of a fraction that is visible in a chart. */
 const flatBelow = 0.002;
 
 export function changes(shares: Shares, least = flatBelow): boolean {

@@ -1,4 +1,7 @@
-/** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
+/**
+ * This module draws a cluster with a card for each zone, a row for each rack and a square for each store. CSS does
+ * the layout.
+ */
 
 import { formatIn, groupBy, punctuation, tr, trAs, translate, withTerms } from '#core/base';
 import { isMachineLevel } from '#core/input';
@@ -26,28 +29,28 @@ const messages = {
   low: tr('low on space'),
 };
 
-/** `low`: it runs, and PD puts nothing more on its disk. */
+/** The states that a drawing shows. `low` means that the store runs but is low on space, so PD adds no data to it. */
 export const nodeStates = ['failed', 'impaired', 'outside', 'low'] as const;
 
 export type NodeState = (typeof nodeStates)[number];
 
-/** A square is filled in so many steps. The page's policy forbids inline styles, so each step is a rule. */
+/** The number of fill levels of a square. The page's security policy forbids inline styles, so each level is a CSS rule. */
 export const fillSteps = 20;
 
-/** What the instances look like. */
+/** The appearance of the instances in a drawing. */
 export interface Look {
   readonly caption: 'squares' | 'filled' | 'average';
-  /** In `fillSteps`; nothing where it is not known. */
+  /** Returns the fill level, from 0 to `fillSteps`, or undefined if it is unknown. */
   readonly fillOf: (instance: TopologyInstance) => number | undefined;
   readonly stateOf?: (instance: TopologyInstance) => NodeState | undefined;
   /** The states that the legend explains. */
   readonly states?: readonly NodeState[];
-  /** What its tooltip says after its name. */
+  /** Returns the notes that an instance's tooltip shows after its name. */
   readonly notesOf?: (instance: TopologyInstance) => readonly string[];
-  /** The states are real, not simulated: what is down stays down when the reader fails another part. */
+  /** True if the states are real rather than simulated. Down nodes then stay down when the user fails another part. */
   readonly isPresent?: true;
   readonly title?: Markup;
-  /** Where TiFlash keeps its data in S3: the bucket and its bytes. */
+  /** The text for the S3 bucket, with its size, if TiFlash keeps its data in S3. */
   readonly bucket?: string | undefined;
   readonly bucketState?: NodeState | undefined;
 }
@@ -57,31 +60,31 @@ interface Pen extends Look, View {
   readonly numbers: ReadonlyMap<TopologyInstance, number>;
 }
 
-/** Up to so many machines with stores are named in a card; more share a row. A card that is alone has room for more. */
+/** The maximum number of machines with stores that a card names; more share one row. The second limit is for a sole card. */
 const [namedMost, namedAloneMost] = [4, 24];
 
-/** Cards with so few instances stand side by side on a narrow page too. */
+/** The maximum number of instances per card at which cards stay side by side on a narrow page. */
 const fewPerCard = 8;
 
-/** With more instances than this in a card, it takes the whole width, so that a rack needs one row. */
+/** The number of instances above which a card takes the whole width, so that a rack fits in one row. */
 const manyPerCard = 24;
 
-/** Whether the drawing takes most of a screen. */
+/** Returns true if any card has so many instances that the drawing fills most of a screen. */
 function isCrowded({ children }: TopologyNode): boolean {
   return children.some((card) => instancesIn(card).length > manyPerCard);
 }
 
-/** A share of a disk as a step of a square. A disk with any data shows some. */
+/** Converts the used fraction of a disk to a fill level. A disk with any data has at least level 1. */
 export function fillStep(share: number): number {
   return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
 }
 
-/** Their order gives them their numbers, `data-node`. */
+/** Returns all instances below a node. The index of an instance is its `data-node` number. */
 export function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
   return [...instances, ...children.flatMap(instancesIn)];
 }
 
-/** Every part of which `alone` says what its failure does is a button. */
+/** Returns the drawing of a cluster. Each part that has a result in `alone` is a button. */
 export function drawing(
   topology: TopologyNode,
   alone: readonly LoneResult[],
@@ -146,7 +149,7 @@ function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
   return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
 }
 
-/** A row for each rack, then the machines. What has no store comes last. */
+/** Returns a row for each rack, then the machines. Machines without a store come last. */
 function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
   const machines = node.children.filter(isMachine);
   const withStores = machines.filter(({ instances }) => instances.some(isStore));
@@ -167,9 +170,9 @@ function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
   return html`${own}${rest.length === 0 ? undefined : html`<div class="squares">${rest}</div>`}`;
 }
 
-/** A bar ties together the instances of one machine. */
+/** Returns the squares of one machine, joined by a bar if there are several. */
 function machine(node: TopologyNode, pen: Pen): Markup {
-  // The square of a lone instance also stands for its machine.
+  // If a machine has one instance, that instance's square also represents the machine.
   const around = node.instances.length === 1 ? node.domains : [];
   const squares = storesFirst(node).map((one) => square(one, pen, around));
   return squares.length === 1

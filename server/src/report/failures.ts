@@ -1,4 +1,4 @@
-/** The tab *Failures*: a simulation, or else what the cluster survives. Either has the only headline. */
+/** This module draws the *Failures* tab, which shows either a simulation or what the cluster survives. */
 
 import { tr, translate } from '#core/base';
 import type { ClusterReport, Headline } from '#core/model';
@@ -13,7 +13,7 @@ import { fold, headline, summaryBlock, tableBlock } from './summary';
 
 const otherFailures = tr('Other failures');
 
-/** Returns the tab. `outcome` is its headline where the cluster gets no answer, and `draw` draws the cluster as it runs. */
+/** Returns the tab. `outcome` is its headline if the cluster has no answer, and `draw` draws the cluster's present state. */
 export function failuresSection(
   cluster: ClusterReport,
   outcome: Headline,

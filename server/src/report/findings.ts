@@ -25,7 +25,7 @@ const messages = {
 
 const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
 
-/** `✕ 2 errors, 1 warning`. */
+/** Returns the headline of the findings, such as `✕ 2 errors, 1 warning`. */
 export function findingsOutcome(files: readonly CheckedFile[], language: Language): Headline {
   const format = formatIn(language);
   const { errors, warnings, information, hints } = countBySeverity(files);
@@ -74,7 +74,7 @@ function findingItem(path: string, finding: FindingResult, view: View): Markup {
   return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${others}${titles}</div></li>`;
 }
 
-/** The button of a quick fix. Undefined in a page that stands by itself. */
+/** Returns the button of a quick fix, or undefined in a saved page. */
 export function fixButton(
   path: string,
   finding: FindingResult,

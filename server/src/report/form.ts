@@ -1,9 +1,12 @@
-/** The controls of a live page. An editor has the page drawn anew for their values, and swaps its `data-part` elements. */
+/**
+ * This module draws the form of a live page. When a value changes, the editor requests a new page and replaces the
+ * `data-part` elements.
+ */
 
 import type { AnswerField } from '#core/generate';
 import { html, type Markup, prose } from './markup';
 
-/** The look of the controls in every form. */
+/** The styles of the controls in every form. */
 export const controlStyle = `
 [data-inputs] :is(input[type=text], select) { height: 28px; padding: 0 7px; font: inherit; border-radius: 4px;
   border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
@@ -43,17 +46,17 @@ export const formStyle = `${controlStyle}
 `;
 
 export interface LiveParts {
-  /** Of the form. */
+  /** The title of the form. */
   readonly title: string;
   readonly fields: readonly AnswerField[];
-  /** The status from a change until its answer. */
+  /** The status text that is shown between a change and its answer. */
   readonly busy: string;
   readonly status?: Markup | undefined;
-  /** Without one, the result on show stays, marked as stale. */
+  /** The new result. If it is undefined, the page keeps the old result and marks it as stale. */
   readonly result: Markup | undefined;
 }
 
-/** The form beside its result. */
+/** Returns the form beside its result. */
 export function liveParts({ title, fields, busy, status, result }: LiveParts): Markup {
   const isStale = result === undefined;
   return html`<div class="live" data-inputs="${busy}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map(field)}</section>
@@ -72,7 +75,7 @@ export function fieldId({ id }: AnswerField): string {
   return `input-${id}`;
 }
 
-/** Returns why these fields cannot be read, or else their hints. */
+/** Returns the error messages of these fields, or else their hints. */
 export function fieldNotes(fields: readonly AnswerField[]): Markup {
   const problems = new Set(fields.flatMap(({ problem }) => problem ?? []));
   if (problems.size > 0)
@@ -84,7 +87,10 @@ export function fieldNotes(fields: readonly AnswerField[]): Markup {
   return html`<small>${[...new Set(hints)].join(' ')}</small>`;
 }
 
-/** Returns the control of a field. `noteId` is the element that describes it, and `name` is for one without a label of its own. */
+/**
+ * Returns the control of a field. `noteId` is the id of its description, and `name` labels a control that has no
+ * `<label>`.
+ */
 export function control(one: AnswerField, noteId: string, name?: string): Markup {
   const { kind, suggested: value, choices, problem, example, isFixed } = one;
   const id = fieldId(one);

@@ -1,4 +1,4 @@
-/** Which store leads how much of the writes, over time. */
+/** This module draws a heat map of the fraction of writes that each store leads, over time. */
 
 import { formatIn, type Language, printShare, render, tr } from '#core/base';
 import type { SimulateResult } from '#core/model';
@@ -12,7 +12,7 @@ const messages = {
   peak: tr('{store}: up to {share}'),
 };
 
-/** Each shade is for the shares above its own. */
+/** The shades of the map. Each applies to fractions greater than its `above`. */
 const shades = [
   { above: 0, opacity: 0.08 },
   { above: 0.05, opacity: 0.16 },
@@ -28,11 +28,14 @@ const labelLetters = 15;
 
 export interface HeatRow {
   readonly name: string;
-  /** For each column the highest share in its time, so that no hot moment is lost. */
+  /** The highest fraction within each column's time span, so that no hot moment is lost. */
   readonly shares: readonly number[];
 }
 
-/** A row for each TiKV store. Of many stores the hottest have a row, and one row has the highest shares of the others. */
+/**
+ * Returns a row for each TiKV store. With many stores, only the hottest have rows, and a last row has the maximum of
+ * the rest.
+ */
 export function heatRows(
   { series = [], stores }: SimulateResult,
   stops: readonly number[],
@@ -58,7 +61,7 @@ export function heatRows(
   return [...rows.filter((row) => !others.includes(row)), { name, shares }];
 }
 
-/** With its title and its key, on the same axis as the curves. */
+/** Returns the heat map with its title and legend, on the same time axis as the curves. */
 export function heatMap(
   result: SimulateResult,
   stops: readonly number[],
@@ -85,7 +88,7 @@ function peakOf({ shares }: HeatRow): number {
   return Math.max(...shares);
 }
 
-/** Neighbouring columns of one shade are one rectangle. */
+/** Returns the rectangles of a row. Adjacent columns with the same shade are merged. */
 function stripes({ shares }: HeatRow, topPx: number): Markup[] {
   const opacities = shares.map((share) => shades.findLast(({ above }) => share > above)?.opacity ?? 0);
   const starts = opacities.flatMap((opacity, at) => (opacity === opacities[at - 1] ? [] : [at]));
@@ -95,7 +98,7 @@ function stripes({ shares }: HeatRow, topPx: number): Markup[] {
   );
 }
 
-/** Without the port and the domain, where that tells the stores apart. */
+/** Returns short labels for stores. The port and the DNS domain are dropped if the labels stay unique. */
 function labelsOf(names: readonly string[]): string[] {
   const hosts = names.map((name) => name.replace(/:\d+$/, '').replace(/^([a-z][^.]*)\..*/i, '$1'));
   return (new Set(hosts).size === names.length ? hosts : names).map((name) =>

@@ -1,4 +1,4 @@
-/** What an import has found, and a list of what it misses. */
+/** This module draws the page that lists what an import has found and what is still missing. */
 
 import { type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
@@ -28,7 +28,7 @@ const style = `
 .import-step { display: flex; gap: 8px; align-items: center; margin-top: 6px; }
 .import-step .command { flex: 1; min-width: 0; margin: 0; }`;
 
-/** `isAddition`: the result's files existed before. An editor shows the buttons that paste. */
+/** Returns the whole page. `isAddition` is true if the files existed before. Only an editor shows the *Paste* buttons. */
 export function importPage(result: ImportResult, isAddition: boolean, language: Language): string {
   const { outcome, files, warnings, missing } = result;
   const where = files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
@@ -38,7 +38,7 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
     html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
   const button = (ask: 'size' | 'designs') =>
     html`<div class="import-step"><button type="button" class="again" data-ask="${ask}" hidden>${translate(messages[ask], language)}</button></div>`;
-  // The editor has a button for what our own commands do.
+  // For a `regionwise` command, the page shows a button instead of the command.
   const isPasted = (command: string) => !command.startsWith('regionwise ');
   const lacks = missing.map(
     ({ what, command }) =>

@@ -1,4 +1,4 @@
-/** What leads out of the page: to a line of a file, or to the editor around it. */
+/** This module draws the links and buttons that lead to a line of a file, to another tab, or to an action of the editor. */
 
 import { type Language, type Position, tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
@@ -8,8 +8,8 @@ import { html, type Markup } from './markup';
 
 export interface Links {
   /**
-   * The address of a file for who opens the page in a browser, relative to the page; nothing for a file that
-   * cannot be reached. Absent in an editor, which makes links of its own.
+   * Returns the link to a file for a page that is opened in a browser, or undefined if the file cannot be linked. It
+   * is set only for such saved pages, because an editor creates its own links.
    */
   readonly hrefOf?: (path: string) => string | undefined;
 }
@@ -17,23 +17,23 @@ export interface Links {
 /** A failure domain that is down, with the ids of its nodes. */
 export interface DownPart {
   readonly path: string;
-  /** As people say it. */
+  /** The display name. */
   readonly name: string;
   readonly ids: readonly string[];
 }
 
-/** What every part of a page needs to know. */
+/** The context that every part of a page is drawn with. */
 export interface View extends Links {
   readonly language: Language;
-  /** Of a simulated failure that the reader can add to. */
+  /** The parts that are down, if the page shows a simulated failure that the user can extend. */
   readonly down?: readonly DownPart[] | undefined;
-  /** The id of the cluster that its buttons act on. */
+  /** The id of the cluster that the part's buttons act on. */
   readonly cluster?: string;
-  /** The assumptions of the part's answer that the reader can settle. */
+  /** The assumptions of the part's answer that the user can replace with real values. */
   readonly chips?: RankedChips | undefined;
-  /** Stands beside the part's headline. */
+  /** A button to show beside the part's headline. */
   readonly button?: Markup | undefined;
-  /** Of the part, unique in the page. Its own ids begin with this. */
+  /** The part's id, which is unique in the page. It is the prefix of the ids inside the part. */
   readonly id: string;
 }
 
@@ -46,8 +46,8 @@ const asks = {
 };
 
 /**
- * Leads to a place in a file: an editor makes of `data-line` a jump, a browser at least opens the file where
- * the page knows its address.
+ * Returns a link to a place in a file. An editor jumps to `data-line`. A browser opens the file if `hrefOf` gives a
+ * link.
  */
 export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: string): Markup {
   const label = text ?? `${path.split('/').at(-1)}:${at.line + 1}`;
@@ -58,17 +58,17 @@ export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: 
   return html`<a href="${href}" class="link" ${place}>${label}</a>`;
 }
 
-/** Leads to another tab of the view's cluster. */
+/** Returns a link to another tab of the view's cluster. */
 export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, kind = 'act'): Markup {
   return html`<a class="${kind}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
 }
 
-/** A button that an editor shows and answers. */
+/** Returns a hidden button that an editor reveals and handles. */
 export function askButton(ask: keyof typeof asks, language: Language): Markup {
   return html`<button type="button" class="again" data-ask="${ask}" hidden>${translate(asks[ask], language)}</button>`;
 }
 
-/** A button that changes files. Undefined in a page that stands by itself, where no editor could carry it out. */
+/** Returns a button that changes files, or undefined in a saved page, which has no editor to make the change. */
 export function actButton(
   action: ReportAction,
   label: Markup | string,

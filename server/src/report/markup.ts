@@ -1,14 +1,14 @@
 import { sanitize } from '#core/base';
 import { namesOwnCommand, sentencesOf } from './sentences';
 
-/** Text that is markup already. Only `html` and `trusted` make it, so that nothing else goes in unescaped. */
+/** Text that is safe to insert as markup. Create it only with `html` or `trusted`, so that all other text is escaped. */
 export class Markup {
   constructor(readonly text: string) {}
 }
 
 type Piece = Markup | string | number | undefined | readonly Piece[];
 
-/** A piece of HTML or SVG. Every value that is put in is escaped, unless it is `Markup` itself. */
+/** Builds HTML or SVG from a tagged template. Every inserted value is escaped, unless it is `Markup`. */
 export function html(strings: TemplateStringsArray, ...values: readonly Piece[]): Markup {
   let text = strings[0] ?? '';
   values.forEach((value, at) => {
@@ -17,7 +17,7 @@ export function html(strings: TemplateStringsArray, ...values: readonly Piece[])
   return new Markup(text);
 }
 
-/** Our own constant text: style sheet and script. Never anything that came from a file. */
+/** Marks a text as safe markup, such as the style sheet or the script. Never pass text from a user's file. */
 export function trusted(text: string): Markup {
   return new Markup(text);
 }
@@ -25,15 +25,15 @@ export function trusted(text: string): Markup {
 const amount =
   /(month \d+|\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
 
-/** A sentence: `code` between backticks is set as code, and no line breaks between a number and its unit. */
+/** Formats a sentence. Text between backticks becomes code, and a number is kept on one line with its unit. */
 export function prose(text: string): Markup {
   if (!namesOwnCommand(text)) return typeset(text);
   return html`${sentencesOf(text).map((one) => (namesOwnCommand(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
 }
 
 /**
- * Settles the sentences that `prose` has marked because they name our own commands. A saved page keeps them. Another loses
- * them, with the items and paragraphs that have no other sentence.
+ * Resolves the sentences that `prose` marked because they name `regionwise` commands. A saved page keeps them. An
+ * editor's page drops them, along with list items and paragraphs that have no other sentence.
  */
 export function settleOwnCommands(page: Markup, isSaved: boolean): Markup {
   const sentences =
@@ -55,12 +55,9 @@ function flatten(value: Piece): string {
   return value.map(flatten).join('');
 }
 
-/**
- * Safe in elements and in quoted attributes. `{{` is escaped as well, since whoever fills in `{{nonce}}` must find
- * only ours.
- */
+/** Escapes text for elements and quoted attributes. `{{` is escaped too, so that a user's text cannot receive the nonce. */
 export function escapeText(text: string): string {
-  // A large drawing has thousands of names and addresses.
+  // This fast path matters because a large drawing has thousands of names and addresses.
   if (/^[\w .,:=/%()-]*$/.test(text)) return text;
   return sanitize(text)
     .replaceAll('&', '&amp;')

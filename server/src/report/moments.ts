@@ -6,23 +6,26 @@ import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
 
-/** The cluster at one stop of the slider. */
+/** The state of the cluster at one position of the timeline's slider. */
 export interface Moment {
   readonly time: string;
-  /** What happens then; between events, what happened last, with its time. */
+  /** The events at this time or, between events, the latest events with their time. */
   readonly text: string;
   /** The value of each curve. */
   readonly values: readonly string[];
-  /** By the numbers of the instances and of S3; those that are healthy are left out. */
+  /** The state of each instance and of S3, by `data-node` number. Healthy ones are omitted. */
   readonly states: Readonly<Record<number, NodeState>>;
-  /** A digit of base 36 for each instance, its step of fill; `-` where it has none. */
+  /** The fill level of each instance as one base-36 digit, or `-` if it has none. */
   readonly fills: string;
 }
 
-/** Events of one moment that are named; the table of events has all. */
+/** The maximum number of events named for one moment. The table of events lists all. */
 const eventsMost = 2;
 
-/** `tMs` counts from the first event. `instances`: those of the drawing, in its order. `seen`: what was so before. */
+/**
+ * Returns the moment `tMs` after the first event. `instances` are in drawing order. `seen` has the real states before
+ * the run.
+ */
 export function momentAt(
   tMs: number,
   result: SimulateResult,
@@ -39,7 +42,7 @@ export function momentAt(
     'impaired',
     tMs,
   );
-  // Where the data or the size of a disk is assumed, a fill would pretend to know it. Data in S3 fills no disk.
+  // Show no fill level if the amount of data or the disk's size is only assumed, or if the data is in S3.
   const known = stores.flatMap((store, at) => {
     const isFull = full.has(store.address);
     return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)

@@ -1,6 +1,6 @@
 /**
- * The report as one self-contained page: styles and script inline, nothing from the network. Pure text to
- * text: the command line writes it to a file, the language server hands it to the editor's webview.
+ * This module renders the report as one self-contained page, with inline styles and script and no network access. The
+ * command line writes the page to a file, and the language server sends it to the editor's webview.
  */
 import { type Language, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, ReportData } from '#core/model';
@@ -13,7 +13,7 @@ import { pageScript } from './script';
 import { pageStyle } from './style';
 import { statusSign } from './summary';
 
-/** Whoever shows the page puts a nonce in the place of this. */
+/** The placeholder that the page's host replaces with a nonce. */
 export const noncePlaceholder = '{{nonce}}';
 
 const policy = [
@@ -31,11 +31,11 @@ const messages = {
 };
 
 export interface PageOptions extends Links, Pick<View, 'down'> {
-  /** The tab on which it opens. Default: that of a simulation, else the overview or the list of the clusters. */
+  /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
 }
 
-/** The whole page, with `{{nonce}}` still to be filled in by `withNonce`. `shown`: what an editor asks for to get it again. */
+/** Returns the whole page, with `{{nonce}}` left for `withNonce`. `shown` lets an editor request the same runs again. */
 export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}, shown?: Shown): string {
   const { language, clusters, otherFiles, madeBy } = data;
   const isAlone = clusters.length === 1;
@@ -67,7 +67,7 @@ ${isAlone ? sections : html`${list}${sections}`}
   return wholePage(data.title, language, pageStyle, body, links.hrefOf !== undefined);
 }
 
-/** Returns a whole page. Only a saved one names commands of Regionwise. */
+/** Wraps a body in a complete HTML document. Only a saved page keeps the sentences that name `regionwise` commands. */
 export function wholePage(
   title: string,
   language: Language,
@@ -94,12 +94,12 @@ ${settleOwnCommands(body, isSaved)}
   return page.text;
 }
 
-/** Fills in the nonce. Any text without quotes or markup will do; the same page may get the same one again. */
+/** Fills in the nonce. Any text without quotes or markup works, and a nonce may be reused for the same page. */
 export function withNonce(page: string, nonce: string): string {
   return page.replaceAll(noncePlaceholder, nonce);
 }
 
-/** A row for each cluster with its three answers, each of which leads to its tab. */
+/** Returns a table with a row for each cluster. Each of its three answers links to the matching tab. */
 function clusterList(clusters: readonly ClusterReport[], language: Language): Markup {
   const tabs = ['failures', 'capacity', 'findings'] as const;
   const row = (cluster: ClusterReport, at: number) => {

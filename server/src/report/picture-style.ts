@@ -13,10 +13,10 @@ const roomRules = rooms
   )
   .slice(1);
 
-/** A drawing that shows its failed nodes. A simulated failure gives way to the one that the reader clicks. */
+/** Selects a drawing that shows its failed nodes. A simulated failure is hidden while the user previews another one. */
 const withFailed = '.topology:is([data-present], :not(.choosing))';
 
-/** The part of the style sheet for the drawing and the charts. */
+/** The styles of the drawing and the charts. */
 export const pictureStyle = `
 .topology { position: relative; }
 .cards { display: flex; flex-wrap: wrap; gap: 10px; }

@@ -1,4 +1,4 @@
-/** The page of *Size this cluster…*: a row for each figure, and the verdict at its foot. */
+/** This module draws the page of *Size this cluster…*: a row for each figure, and the verdict at the bottom. */
 
 import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
@@ -54,9 +54,9 @@ interface Line {
 export interface FormPage {
   readonly title: string;
   readonly fields: readonly AnswerField[];
-  /** The keys of the plan whose rows are marked. The first gets the focus. */
+  /** The plan keys whose rows are highlighted. The first receives the focus. */
   readonly keys: readonly string[];
-  /** The verdicts of the first lens. Without them, the page keeps those on show. */
+  /** The verdicts of the first lens. If this is undefined, the page keeps the previous verdicts. */
   readonly verdict: (Line & { readonly other?: Line }) | undefined;
   readonly language: Language;
 }
@@ -100,7 +100,7 @@ function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | un
   );
 }
 
-/** The first field names the row. The titles of the others stand before them, unless they are buttons. */
+/** Returns a row, labelled by its first field. Each further text field has its own title before it. */
 function rowOf(row: Row, isAsked: boolean, language: Language): Markup {
   const format = formatIn(language);
   const [first] = row;

@@ -1,4 +1,4 @@
-/** The look of a cluster as it is now, before any failure is simulated. */
+/** This module computes the appearance of a cluster's drawing in its real state, before any failure is simulated. */
 
 import { formatIn, type Language, printShare, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, SeenNode, TopologyInstance } from '#core/model';
@@ -19,7 +19,10 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
   return state === undefined ? isLowOnSpace && 'low' : drawnStates[state];
 }
 
-/** Measured fills outrank the average of `size`. The two are not mixed, because they would look alike. */
+/**
+ * Returns the appearance. Measured disk usage replaces the average from `size`: mixing them would make both look
+ * measured.
+ */
 export function presentLook(cluster: ClusterReport, language: Language): Look {
   const { seen = [], size } = cluster;
   const format = formatIn(language);
@@ -54,7 +57,7 @@ export function presentLook(cluster: ClusterReport, language: Language): Look {
   };
 }
 
-/** What the Write Nodes keep in S3 today, in the words of `size`. Nothing for a cluster without them. */
+/** Returns the text of `size` for the data that TiFlash's Write Nodes keep in S3, or undefined without Write Nodes. */
 export function bucketOf({ topology, size }: ClusterReport, language: Language): string | undefined {
   if (!instancesIn(topology).some(({ tiflashMode }) => tiflashMode === 'write')) return undefined;
   return (size && sizeLines(size, language).s3?.text) ?? translate(messages.unsized, language);

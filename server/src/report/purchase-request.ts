@@ -1,4 +1,7 @@
-/** The answer of `size` as a purchase request in Markdown. The overview copies it, and `size --format markdown` prints it. */
+/**
+ * This module formats the answer of `size` as a purchase request in Markdown, for the overview and
+ * `size --format markdown`.
+ */
 
 import { isEnough, monthName, priceAfterOrder } from '#core/answers';
 import { formatIn, type Language, printNumber, punctuation, tr } from '#core/base';
@@ -22,7 +25,7 @@ const messages = {
 
 const assumptionsMost = 3;
 
-/** Returns what to buy, by when and for how much, and the assumptions that move this most. `chips` are those of the cluster. */
+/** Returns what to buy, by when and for how much, and the assumptions that matter most. `chips` are the cluster's chips. */
 export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
   const format = formatIn(language);
   const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
@@ -73,7 +76,10 @@ function orderTable(size: SizeResult, language: Language): string {
   );
 }
 
-/** Returns what the verdict lacks, and then what would narrow the counts most. Such a key without a chip goes by its name. */
+/**
+ * Lists the facts that the verdict lacks, then those that would narrow the counts most. A key without a chip is shown
+ * by name.
+ */
 function assumptionLines(
   { outcome, measureNext }: SizeResult,
   chips: readonly Chip[],

@@ -12,14 +12,14 @@ const names: Readonly<Partial<Record<Role, string>>> = {
   ticdc: 'TiCDC',
 };
 
-/** How a role is written. */
+/** Returns the display name of a role. */
 export function roleName(role: Role): string {
   return names[role] ?? role;
 }
 
 const modeNames = { write: 'TiFlash Write Node', compute: 'TiFlash Compute Node' };
 
-/** The same for an instance, which tells Write and Compute Nodes apart. */
+/** Returns the display name of an instance's role, distinguishing TiFlash's Write and Compute Nodes. */
 export function instanceName({ role, tiflashMode }: TopologyInstance): string {
   return tiflashMode === undefined ? roleName(role) : modeNames[tiflashMode];
 }

@@ -1,7 +1,7 @@
-/** Set by the bundler to the bundle of `browser/main.ts`. */
+/** The bundle of `browser/main.ts`. The bundler defines this constant. */
 declare const REGIONWISE_REPORT_SCRIPT: string | undefined;
 
-/** The script of the report. It is empty where the source runs unbundled; the page can be read without it. */
+/** Returns the report's script, or an empty string if the source runs unbundled. The page is readable without the script. */
 export function pageScript(): string {
   return typeof REGIONWISE_REPORT_SCRIPT === 'string' ? REGIONWISE_REPORT_SCRIPT : '';
 }

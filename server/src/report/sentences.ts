@@ -1,20 +1,23 @@
-/** Takes a text apart into sentences, in English and in Chinese, and finds those that only help in a terminal. */
+/** This module splits English and Chinese text into sentences, and finds the sentences that only help in a terminal. */
 
-/** A command of ours, or a flag that no other program of a cluster has. */
+/** Matches a `regionwise` command, or a flag that none of the cluster's own tools has. */
 const ownCommand =
   /\bregionwise (?:change|check|collect|design|explain|import|new|simulate|size|survive|why)\b|--(?:catalogue|choose|cluster-name|cluster-version|environment|explain|innodb-size|machines|qps|zones)\b/;
 
-/** Returns the sentences. Each keeps the space behind it, so that they can be joined again. A line break stands alone. */
+/**
+ * Splits a text into sentences. Each keeps its trailing space, so joining restores the text. A line break is its own
+ * item.
+ */
 export function sentencesOf(text: string): string[] {
   return text.split(/(?<=[.?] )(?![a-z])|(?<=[。？\n])|(?=\n)/);
 }
 
-/** Tells whether a text names a command or a flag of Regionwise. The extension does not install that program. */
+/** Returns true if a text names a command or a flag of the command line, which the extension does not install. */
 export function namesOwnCommand(text: string): boolean {
   return ownCommand.test(text);
 }
 
-/** Returns a message without the sentences that send the reader to our command line. Its first sentence always stays. */
+/** Returns a message without the sentences that refer to the command line. The first sentence is always kept. */
 export function forEditor(text: string): string {
   if (!namesOwnCommand(text)) return text;
   const [first = '', ...others] = sentencesOf(text);

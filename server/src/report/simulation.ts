@@ -42,7 +42,7 @@ const messages = {
   back: tr('Bring back {domain}'),
 };
 
-/** A simulated failure or scenario: its summary around the curves and the drawing, which follow one slider. */
+/** Returns the section of a simulation: its summary, and the curves and the drawing, which share one time slider. */
 export function simulationSection(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
   const { language } = view;
   const format = formatIn(language);
@@ -60,11 +60,11 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     view.down && askButton('save', language),
     (['another', 'compare', 'clear'] as const).map((ask) => askButton(ask, language)),
   ];
-  // The title says what was simulated.
+  // Omit the subject, because the title already says what was simulated.
   const summary = { ...simulateSummary(result, { language, input: cluster.input }), subject: [] };
   const stops = stopsOf([result]);
   const pictures = [timeline(result, stops, cluster, view), writeCharts(result, stops, language)];
-  // What limits the writes comes first, unless a failure or the disks are the story.
+  // Show the write charts first, unless the run is about a failure, growth or low disk space.
   const isAboutWrites = failure === '' && result.writes?.lowSpaceMs === null && !result.writes.growth;
   const picture = html`<div${result.writes && html` class="written"`}>${isAboutWrites ? pictures.toReversed() : pictures}</div>`;
   const heading =
@@ -76,7 +76,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
 ${summaryBlock(withCaveatsFolded(summary, view), view, picture)}</div>`;
 }
 
-/** The month in which the headline of a growth asks for nodes. */
+/** Returns a tick at the month in which a growth simulation needs more nodes, if that month is within the run. */
 function orderTick(
   { writes, horizonMs }: SimulateResult,
   stops: readonly number[],
@@ -90,7 +90,7 @@ function orderTick(
   ];
 }
 
-/** It opens on the worst lasting state, also where no script runs. */
+/** Returns the chart and the drawing with their slider. They start at the worst lasting state, even without scripts. */
 function timeline(
   result: SimulateResult,
   stops: readonly number[],
@@ -101,7 +101,7 @@ function timeline(
   const format = formatIn(language);
   const topology = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.topology;
   const instances = instancesIn(topology);
-  // With writes and no failure the disk is the main curve, where its fill is known.
+  // With writes and no failure, the disk is the main curve, if its usage is known.
   const isWritten = result.writes !== undefined && hasKnownDisks(result);
   const isMain = ({ name }: Curve) =>
     name === fullestDisk.name
@@ -118,7 +118,7 @@ function timeline(
     stops.findIndex((stop) => stop >= worstMs),
   );
   const now = moments[worst];
-  // A line that never changes would only flatten the others. The legend has its figure.
+  // Skip constant curves, which would only flatten the others. The legend still shows their values.
   const drawn = curves.filter((curve) => isMain(curve) || changes(curve.shares));
   const { lowSpaceRatio = 1 } = result;
   const isFilling = drawn.some(({ name }) => name === fullestDisk.name);
@@ -161,12 +161,12 @@ function timeline(
   const course = html`<ul class="legend">${legend}</ul>${chart}
 <p class="moment"><button type="button" class="again scripted" data-pause="${format(messages.pause)}">${format(messages.play)}</button><b>${time}</b><span data-text>${now?.text}</span></p>`;
   const picture = drawing(topology, cluster.survive?.alone ?? [], look, { ...view, cluster: cluster.id });
-  // A drawing that is clicked in must share the screen with the verdict.
+  // Put a clickable drawing first, so that it is on the screen together with the verdict.
   const parts = view.down === undefined ? [course, picture] : [picture, course];
   return html`<div class="timeline" data-moments="${JSON.stringify(moments)}">${parts}</div>`;
 }
 
-/** The parts that are down. An editor enables the buttons, which bring them back. */
+/** Returns a button for each part that is down. An editor enables the buttons, which bring the parts back. */
 function downList(
   parts: readonly DownPart[],
   { topology, survive }: ClusterReport,

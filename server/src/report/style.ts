@@ -3,7 +3,7 @@ import { whatIfStyle } from './capacity/what-if-style';
 import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
 
-/** The colours and fonts: the editor's where there is one (`--vscode-*`), else our own for light and dark. */
+/** The colours and fonts. They come from the editor's theme (`--vscode-*`), with fallbacks for light and dark. */
 export const palette = `
 :root {
   color-scheme: light dark;

@@ -1,4 +1,4 @@
-/** Draws the summary of any answer in a page. */
+/** This module draws the summary of any answer in a page. */
 
 import { formatIn, tr, translate } from '#core/base';
 import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
@@ -21,10 +21,10 @@ const messages = {
   line: tr('line {line}'),
 };
 
-/** Headline, figures or table, `lead`, notes, `picture`, the next step, and the rest folded. */
+/** Returns the headline, the figures or table, `lead`, the notes, `picture`, the next step, and the collapsed sections. */
 export function summaryBlock(summary: Summary, view: View, picture?: Markup, lead?: Markup): Markup {
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
-  // The page names the cluster and its file itself.
+  // Drop the first and last subject, because the page already names the cluster and its file.
   const about = summary.explanation ?? subject.slice(1, -1).join(' · ');
   const chips = chipRows(view);
   return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
@@ -32,7 +32,7 @@ ${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view,
 ${picture}${chips.shown}${nextSteps(next, view)}${sectionFolds(sections, view)}`;
 }
 
-/** Returns one fold for each section. That of the assumptions also has the chips that are not in view. */
+/** Returns a collapsed block for each section. The assumptions section also has the chips that did not fit their row. */
 export function sectionFolds(sections: readonly Section[], view: View): Markup[] {
   return sections.map((section, at) => {
     const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
@@ -41,7 +41,7 @@ export function sectionFolds(sections: readonly Section[], view: View): Markup[]
   });
 }
 
-/** The first line of an answer, as a heading of that level. */
+/** Returns the first line of an answer, as an HTML heading of the given level. */
 export function headline({ status, headline: text }: Headline, level = 3): Markup {
   return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(text)}</span></h${level}>`;
 }
@@ -56,7 +56,7 @@ export function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
   return figures.length === 0 ? undefined : html`<dl class="tiles">${figures.map(tile)}</dl>`;
 }
 
-/** The cells of an `answer` name their column, so that a narrow page can set them below one another. */
+/** Returns a table. In an `answer` table each cell names its column, so that a narrow page can stack the cells. */
 export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'): Markup {
   const align = (at: number) => (columns[at]?.align === 'right' ? html` class="right"` : undefined);
   const cell = (item: ListItem, at: number) =>
@@ -67,7 +67,7 @@ export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'
   return html`<table class="${kind}"><thead><tr>${heads}</tr></thead><tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table>`;
 }
 
-/** A text in the colour of its status, with its note and the link to its line. */
+/** Returns a text in the colour of its status, with its note and the link to its line. */
 export function value(item: ListItem, view: View): Markup {
   const { text, status, note, source } = toValue(item);
   const label = source && formatIn(view.language)(messages.line, { line: source.line + 1 });
@@ -76,7 +76,10 @@ export function value(item: ListItem, view: View): Markup {
   return html`${main}${note && html` <small>${prose(note)}</small>`}${link && html` ${link}`}`;
 }
 
-/** By its id an editor keeps it open when the page is drawn anew. What is too wide in it scrolls. */
+/**
+ * Returns a collapsed section, whose content scrolls if it is too wide. An editor uses `id` to keep it open across
+ * updates.
+ */
 export function fold(id: string, title: string, count: number | undefined, body: Markup): Markup {
   return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
@@ -92,7 +95,7 @@ function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | 
   return items.length === 0 ? undefined : html`<ul class="${kind}">${items.map(item)}</ul>`;
 }
 
-/** Returns the first step in a box, and the further ones folded. */
+/** Returns the first step in a box, and the further steps in a collapsed section. */
 export function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;

@@ -1,6 +1,6 @@
 /**
- * The time axis of a simulation. It is stretched between events, so that 18 seconds and 30 minutes both can be seen.
- * Where data is written and nothing fails it is linear, so that a slope is a rate.
+ * This module computes the time axis of a simulation. The axis is stretched between events, so that both 18 seconds
+ * and 30 minutes are visible. With writes and no failure it is linear, so that a slope is a rate.
  */
 
 import { formatIn, type Language, monthMs, printDuration, render, type Template, tr } from '#core/base';
@@ -37,18 +37,21 @@ const messages = {
   set: tr('setting changes'),
 };
 
-/** Steps of the slider between two events: at least so many where a curve changes, and so many where none does. */
+/** The slider steps between two events: the minimum if a curve changes there, and the number if none does. */
 const [busySteps, quietSteps] = [6, 3];
-/** Steps that the stretches in which a curve changes share among them. */
+/** The number of steps that are divided among the intervals in which a curve changes. */
 const sharedSteps = 24;
-/** With more events than this, the events alone are steps enough. */
+/** The number of events above which no steps are added between events. */
 const dividedMost = 24;
-/** Every stop holds the state of every store, so of more events some are passed over. */
+/**
+ * The maximum number of slider stops at events. Each stop stores the state of every store, so further events are
+ * skipped.
+ */
 const stopsMost = 200;
 const labelColumns = 24;
 const linearSteps = 48;
 
-/** Round distances between the ticks of a linear axis, in ms. */
+/** The round distances between the ticks of a linear axis, in milliseconds. */
 const tickSteps = [
   ...[1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 1800].map((seconds) => seconds * 1000),
   ...[1, 2, 4, 6, 12, 24, 48, 120, 240, 360].map((hours) => hours * 3_600_000),
@@ -60,7 +63,7 @@ function isLinear({ series, failure, absences }: SimulateResult): boolean {
   return series !== undefined && failure === '' && absences.length === 0;
 }
 
-/** The times at which the slider stops, in ms and ascending; at least two. They stand at equal distances on the axis. */
+/** Returns the times of the slider's stops in milliseconds, ascending. There are at least two, evenly spaced on the axis. */
 export function stopsOf(runs: readonly SimulateResult[]): number[] {
   if (runs.every(isLinear)) {
     const endMs = Math.max(linearSteps, ...runs.map(({ horizonMs }) => horizonMs));
@@ -93,8 +96,8 @@ export function stopsOf(runs: readonly SimulateResult[]): number[] {
 }
 
 /**
- * When the worst lasting state begins: requests go on failing, or most copies are missing and the elections are over. Without
- * one, when most requests wait, a node is first impaired, or a disk is fullest.
+ * Returns the time at which the worst lasting state begins: requests keep failing, or most copies are missing and the
+ * elections are over. The fallbacks are the peak of waiting requests, the first impaired node, and the fullest disk.
  */
 export function worstTime({ client, curve, absences, horizonMs }: SimulateResult): number {
   const peak = (shares: Shares) =>
@@ -113,7 +116,7 @@ export function worstTime({ client, curve, absences, horizonMs }: SimulateResult
   return times.find((tMs) => tMs >= 0) ?? 0;
 }
 
-/** Where a time stands on the axis, 0..1. */
+/** Returns the position of a time on the axis, from 0 to 1. */
 export function positionOf(stops: readonly number[], tMs: number): number {
   const at = stops.findLastIndex((stop) => stop <= tMs);
   const [from = 0, to] = [stops[at], stops[at + 1]];
@@ -124,7 +127,7 @@ export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
   return shares.map(({ tMs, share }) => ({ x: positionOf(stops, tMs), y: share }));
 }
 
-/** Late in a scenario the seconds after an event would be rounded away: `5 h + 18 s`. */
+/** Formats a time. Shortly after a late event it gives `5 h + 18 s`, because the seconds would otherwise be rounded away. */
 export function timeLabel(tMs: number, result: SimulateResult, language: Language): string {
   const fromMs = beginnings(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
   const isClose = !isLinear(result) && tMs > fromMs && tMs - fromMs < fromMs / 20;
@@ -133,7 +136,7 @@ export function timeLabel(tMs: number, result: SimulateResult, language: Languag
     : render(printDuration(tMs), language);
 }
 
-/** The first event that each line of the scenario leads to. */
+/** Returns the first event that each line of the scenario causes. */
 function beginnings({ events }: SimulateResult): SimulatedEvent[] {
   return events.filter(
     ({ line }, at) =>
@@ -141,7 +144,7 @@ function beginnings({ events }: SimulateResult): SimulatedEvent[] {
   );
 }
 
-/** The events, named in a few words, the most important first. */
+/** Returns the axis ticks for the events, with short names, the most important first. */
 export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
   const format = formatIn(language);
   const { events, client, repair, stores, unplaced, operations } = result;
@@ -199,7 +202,7 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
 function eventName(event: SimulatedEvent): string {
   const text = eventSentence(event);
   if (columnsOf(text) <= labelColumns) return text;
-  // By words, so that no address is cut into another one.
+  // Cut at a word boundary, because a truncated address could look like another address.
   const words = text.split(' ');
   const count = words.findIndex((_, at) => columnsOf(words.slice(0, at + 1).join(' ')) >= labelColumns);
   return `${words.slice(0, count).join(' ')}…`;

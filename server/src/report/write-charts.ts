@@ -1,4 +1,4 @@
-/** The writes of a simulation over time: how much the cluster accepts, and which stores take it. */
+/** This module draws the writes of a simulation over time: how much the cluster accepts, and which stores receive them. */
 
 import { formatIn, type Language, printBytes, tr } from '#core/base';
 import type { SimulateResult } from '#core/model';
@@ -18,12 +18,12 @@ const curves = [
   { key: 'offered', look: 'hint dashed' },
 ] as const;
 
-/** The highest rate that is offered, in bytes a second; 0 without writes. */
+/** Returns the highest offered write rate in bytes per second, or 0 without writes. */
 export function peakRate({ series = [] }: SimulateResult): number {
   return Math.max(0, ...series.map(({ offered }) => offered));
 }
 
-/** Nothing where nothing is written. `yMost`, in bytes a second, gives several runs one scale. */
+/** Returns the charts, or undefined without writes. `yMost`, in bytes per second, lets several runs share one scale. */
 export function writeCharts(
   result: SimulateResult,
   stops: readonly number[],
@@ -49,7 +49,7 @@ export function writeCharts(
     ({ key, look }) => html`<li><i class="${look}"></i>${format(messages[key])}</li>`,
   );
   const times = ticks.map(({ x, label }) => ({ x, label }));
-  // Growth is about the disks. An even load would only be a wall of one colour.
+  // Omit the heat map for growth without a hotspot, because it would have a single colour.
   const isEven = result.writes?.growth !== undefined && result.writes.hot === null;
   return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${isEven ? undefined : heatMap(result, stops, times, language)}`;
 }

@@ -1,4 +1,7 @@
-/** The assumptions of an answer as buttons that ask for them. A page that stands by itself has their sentences only. */
+/**
+ * This module draws the assumptions of an answer as chips: buttons that ask for the real value. A saved page has no
+ * chips.
+ */
 
 import { tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
@@ -12,10 +15,10 @@ const messages = {
   answer: tr('Add to the plan…'),
 };
 
-/** So many chips fit in one row. */
+/** The number of chips that fit in one row. */
 const shownMost = 3;
 
-/** Returns the row of an answer's most telling chips, and the others for the fold of its assumptions. */
+/** Returns the row of an answer's most important chips, and the row of the rest for the collapsed assumptions section. */
 export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefined> {
   const { needed = [], turning = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
   const all = [...needed, ...turning, ...others];
@@ -38,7 +41,7 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
     : html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
 }
 
-/** The button of a next step that asks for `keys` of the plan. Undefined if no chip asks for any of them. */
+/** Returns the button of a next step that asks for `keys` of the plan, or undefined if no chip covers any of them. */
 export function askStepButton(keys: readonly string[], view: View): Markup | undefined {
   const chips = Object.values<readonly Chip[]>({ ...view.chips }).flat();
   const open = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));

@@ -1,12 +1,12 @@
 import { fnv1a } from '#core/base';
 import type { FindingResult, FixResult } from '#core/model';
 
-/** Names a fix by its finding and its exact edits. It is the same in every language. */
+/** Returns a hash of a fix's finding and exact edits. The hash is the same in every language. */
 export function fixDigest({ fingerprint, range }: FindingResult, { edits }: FixResult): string {
   return fnv1a(JSON.stringify([fingerprint, range, edits]));
 }
 
-/** Names a fix that belongs to no finding. */
+/** Returns a hash of the edits of a fix that has no finding. */
 export function editsDigest({ edits }: FixResult): string {
   return fnv1a(JSON.stringify(edits));
 }

@@ -1,4 +1,4 @@
-/** Gives each tab of a cluster the chips and the button of its answer. */
+/** This module adds the chips and the action button of an answer to the view of its tab. */
 
 import { tr, translate } from '#core/base';
 import { rankChips } from '#core/generate';
@@ -8,7 +8,7 @@ import { editsDigest } from './fix-digest';
 
 const addNodes = tr('Add to topology');
 
-/** For `run`, or without one for the verdict of `survive`. */
+/** Returns the view of the *Failures* tab, with the chips for `run`, or else for the verdict of `survive`. */
 export function failuresView({ chips = [], survive }: ClusterReport, view: View, run?: SimulateResult): View {
   const conditions = (run ?? survive)?.outcome.conditions ?? [];
   return {
@@ -20,7 +20,7 @@ export function failuresView({ chips = [], survive }: ClusterReport, view: View,
 export function capacityView({ chips = [], size, order }: ClusterReport, view: View): View {
   if (size === undefined) return view;
   const measured = size.measureNext.map(({ key }) => key);
-  // A headline names only the first of several steps, and the button adds the nodes of all.
+  // With several additions, use the order's own title: the headline names only the first, but the button adds all.
   const label = order && size.additions.length > 1 ? order.title : translate(addNodes, view.language);
   return {
     ...view,

@@ -1,6 +1,9 @@
 import { on } from '../../protocol/page-events';
 
-/** In each `group`, the arrow keys, Home and End move the focus through the `part` elements. `onMove` hears of each move. */
+/**
+ * Makes the arrow keys, Home and End move the focus among the `part` elements of each `group`. Calls `onMove` after a
+ * move.
+ */
 export function connectArrowKeys(group: string, part: string, onMove?: (part: HTMLElement) => void): void {
   const partsBeside = (one: Element) => [...(one.closest(group)?.querySelectorAll<HTMLElement>(part) ?? [])];
   on('keydown', `${group} ${part}`, (current, event) => {
@@ -20,7 +23,7 @@ export function connectArrowKeys(group: string, part: string, onMove?: (part: HT
     next.focus();
     onMove?.(next);
   });
-  // A group is one stop for Tab.
+  // Keep only the focused element in the tab order, so that the group is a single tab stop.
   on('focusin', `${group} ${part}`, (current) => {
     for (const other of partsBeside(current)) if (other.tabIndex === 0) other.tabIndex = -1;
     current.tabIndex = 0;

@@ -3,14 +3,14 @@ import { fieldLacking } from './names';
 
 const confirmMs = 1500;
 
-/** Lets a button copy its `data-text`, or else the command before it. Where copying is refused, the command stays selected. */
+/** Makes a button copy its `data-text`, or else the command before it. If copying is refused, the command stays selected. */
 export function connectCopy(): void {
   on('click', '[data-copied]', (button) => {
     const { textContent: label } = button;
     const { copied = '', text } = button.dataset;
     const source = text === undefined ? button.previousElementSibling : button;
     if (source === null) return;
-    // Without its name, a command would fail or act on another cluster.
+    // Do not copy a command with an unfilled name, because it would fail or act on another cluster.
     const field = fieldLacking(source);
     field?.setAttribute('aria-invalid', 'true');
     if (field !== undefined) return field.focus();

@@ -5,7 +5,7 @@ const gapPx = 6;
 
 const chosenPart = '[data-fail][aria-expanded]';
 
-/** Opens the answer for the failure of one part alone next to the click. An editor makes a drawing `live`, and answers itself. */
+/** Makes a click on a part of the drawing open a popup with the effect of its failure. An editor handles `live` drawings. */
 export function connectFailures(): void {
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element) || target.closest('.popup')) return;
@@ -46,7 +46,7 @@ function choose(part: HTMLElement, isChosen: boolean): void {
   place(popup, part, drawing);
 }
 
-/** Above the part, so that what fails stays in view; below it where the window ends. */
+/** Positions the popup above the part, so that the failed nodes stay visible, or below the part if there is no room. */
 function place(popup: HTMLElement, part: HTMLElement, drawing: HTMLElement): void {
   const [at, frame] = [part.getBoundingClientRect(), drawing.getBoundingClientRect()];
   const above = at.top - popup.offsetHeight - gapPx;

@@ -1,12 +1,12 @@
 import { on, prepare, swapEvent } from '../../protocol/page-events';
 
-/** The commands as the page came with them. */
+/** The original text of each command, before names are filled in. */
 let originals = new WeakMap<Element, string>();
 
-/** What the reader has typed, by cluster and variable. It outlasts an answer that has no such field. */
+/** The names that the user has typed, by cluster and variable. They are kept even if a newer answer lacks the field. */
 const typed = new Map<string, string>();
 
-/** Lets a field fill its variable into all commands of its cluster. */
+/** Makes each name field fill its shell variable into all commands of its cluster. */
 export function connectNames(): void {
   on('input', '[data-variable]', (field) => {
     if (field instanceof HTMLInputElement) typed.set(keyOf(field), field.value);
@@ -18,7 +18,7 @@ export function connectNames(): void {
   prepare('.names', (fields) => fill(scopeOf(fields)));
 }
 
-/** Returns the empty field of a name that a command still lacks. */
+/** Returns the field of a variable that a command still lacks, or undefined if the command is complete. */
 export function fieldLacking(command: Element): HTMLElement | undefined {
   const part = command.closest('.panel') ?? document.body;
   return [...part.querySelectorAll<HTMLElement>('[data-variable]')].find(
@@ -43,7 +43,7 @@ function fill(scope: Element): void {
     const text = typed.get(keyOf(field)) ?? '';
     if (field.value !== text) field.value = text;
     const value = text.trim();
-    // Anything else could mean something to a shell.
+    // Accept only a plain word, because other characters could have a meaning in a shell.
     const isWord = /^\w[\w.-]*$/.test(value);
     field.setAttribute('aria-invalid', `${value !== '' && !isWord}`);
     if (isWord) values.set(variable, variable === 'VERSION' ? value.replace(/^(?=\d)/, 'v') : value);
@@ -52,7 +52,7 @@ function fill(scope: Element): void {
   for (const code of scope.querySelectorAll('.command code')) {
     const original = originals.get(code) ?? code.textContent ?? '';
     originals.set(code, original);
-    // The line that sets a name would only fail while its field is empty.
+    // Hide the `export` line of a variable while its field is empty, because that line would fail.
     const lines = original.split('\n').filter((line) => !lacking.some((start) => line.startsWith(start)));
     code.textContent = withValues(lines.join('\n'), values);
     code.parentElement?.toggleAttribute('hidden', lines.length === 0);
@@ -60,7 +60,7 @@ function fill(scope: Element): void {
 }
 
 function withValues(command: string, values: ReadonlyMap<string | undefined, string>): string {
-  // A shell expands nothing in a here-document with a quoted end.
+  // Skip a here-document with a quoted delimiter, because a shell expands no variables in it.
   return command.replace(
     /<<'EOF'.*|(?<!\\)\$\{(\w+)(?::\?[^}]*)?\}/gs,
     (whole, name: string | undefined) => values.get(name) ?? whole,

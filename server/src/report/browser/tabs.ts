@@ -1,17 +1,17 @@
 import { on, swapEvent } from '../../protocol/page-events';
 import { connectArrowKeys } from './arrow-keys';
 
-/** The id of the open panel, or of the list of the clusters. */
+/** The id of the open panel, or of the cluster list. */
 let current = '';
 
-/** Lets the tabs, and links to a tab or to the list of the clusters, choose what is shown. */
+/** Makes the tabs, and the links to a tab or to the cluster list, switch the visible panel. */
 export function connectTabs(): void {
   const first = document.querySelector('.cluster.open .panel.open, #clusters.open')?.id ?? '';
   current = first;
   const openTab = (tab: Element) => turnTo(tab.getAttribute('aria-controls') ?? '');
   connectArrowKeys('[role=tablist]', '[role=tab]', openTab);
   on('click', '[role=tab]', openTab);
-  // A page in a frame has no address of its own.
+  // A page in a frame has no address bar, so it does not use the history.
   const hasAddress = window === top;
   on('click', 'a[href^="#"]', (link, event) => {
     const hash = link.getAttribute('href') ?? '';
@@ -33,7 +33,7 @@ function turnTo(id: string): void {
   document.dispatchEvent(new Event('tabchange'));
 }
 
-/** Whether the page has a panel or a list with that id. */
+/** Shows the panel or the cluster list with this id. Returns false if there is none. */
 function open(id: string): boolean {
   const target = document.getElementById(id);
   const cluster = target?.closest('.cluster');

@@ -3,19 +3,19 @@ import type { Moment } from '../moments';
 
 const stepMs = 450;
 
-/** The moments of each timeline, and the text that they were read from. */
+/** A cache of each timeline's moments, with the JSON text that they were parsed from. */
 const known = new WeakMap<Element, { readonly text: string; readonly moments: readonly Moment[] }>();
 
-/** Ends the play that is under way. */
+/** Stops the running animation. Undefined if none is running. */
 let pause: (() => void) | undefined;
 
-/** Lets the slider and the play button move the figures and the drawing through the time of a simulation. */
+/** Makes the slider and the play button move the figures and the drawing through the time of a simulation. */
 export function connectTimelines(): void {
   prepare('.timeline', (timeline) => {
     pause?.();
     const text = timeline.dataset.moments ?? '[]';
     const slider = timeline.querySelector('input');
-    // Another simulation opens at its own worst moment. The same one stays where the reader left it.
+    // A new simulation opens at its worst moment. An unchanged one keeps the user's slider position.
     if (slider !== null && known.get(timeline)?.text !== text) slider.value = slider.defaultValue;
     known.set(timeline, { text, moments: JSON.parse(text) });
     move(timeline, 0);
@@ -44,7 +44,7 @@ function play(timeline: HTMLElement, button: HTMLElement): void {
   };
 }
 
-/** Moves the slider by so many stops, and draws its moment. */
+/** Moves the slider by `stops` steps, and draws the moment at the new position. */
 function move(timeline: HTMLElement, stops: number): { readonly isAtEnd: boolean } {
   const slider = timeline.querySelector('input');
   const moments = known.get(timeline)?.moments ?? [];

@@ -1,4 +1,4 @@
-/** The part of the style sheet for the bars of the budgets. A word that has no room on its part wraps out of sight. */
+/** The styles of the budget bars. A label that does not fit its segment wraps to a hidden second line. */
 export const barStyle = `
 .budget h4 { margin: 12px 0 4px; }
 .budget h4 small { font-size: 13px; }

@@ -1,4 +1,4 @@
-/** A budget as a bar of at most five parts, which carry their own labels. */
+/** This module draws a budget as a bar of at most five labelled segments. */
 
 import { formatIn, type Language, punctuation, type Template, tr, trAs, translate } from '#core/base';
 import { type Budget, budgetMark } from '#core/model';
@@ -17,11 +17,11 @@ const messages = {
   unknown: tr('size unknown'),
 };
 
-/** The parts of a bar from the left. Each has its shade in the style sheet. */
+/** The segments of a bar from left to right. Each has a `shade-` class in the style sheet. */
 const shades = ['main', 'rest', 'repair', 'may-take', 'free', 'kept'] as const;
 type Shade = (typeof shades)[number];
 
-/** The parts of a budget that are not named here are `rest`. */
+/** The segment for each part of a budget. Parts that are not listed belong to `rest`. */
 const shadeOf: Partial<Record<NamedPart['name'], Shade>> = {
   'block-cache': 'main',
   data: 'main',
@@ -38,7 +38,7 @@ interface BarPart {
   readonly bytes: number;
 }
 
-/** Returns today's bar with its title. `scope` says whose it is, where several bars could have the same title. */
+/** Returns the bar of a budget with its title. `scope` names the nodes, to distinguish bars with the same title. */
 export function budgetBar(budget: Budget, language: Language, scope?: string): Markup {
   const format = formatIn(language);
   const { resource, totalBytes, neededBytes, status } = budget;
@@ -55,7 +55,7 @@ export function budgetBar(budget: Budget, language: Language, scope?: string): M
   return html`<div class="budget"><h4>${sign}${title}<small>${about}</small></h4>${gauge(budget, language)}</div>`;
 }
 
-/** Returns the parts of a bar. They add up to the size, or to the need where that is larger. */
+/** Returns the segments of a bar. They add up to the available size, or to the needed size if that is larger. */
 function barParts(budget: Budget, language: Language): BarPart[] {
   const { resource, totalBytes, limitBytes, neededBytes } = budget;
   const named = namedParts(budget, language);
@@ -91,7 +91,7 @@ function gauge(budget: Budget, language: Language): Markup {
   const boxes = parts.map(({ shade, label, bytes, text }, at) => {
     end += bytes;
     const [number, unit] = text.split(' ');
-    // The unit is left out where all parts have that of the first.
+    // Omit the unit after the first segment if all segments have the same unit.
     const amount = at > 0 && parts.every((part) => part.text.endsWith(` ${unit}`)) ? number : text;
     return html`<foreignObject x="${share(end - bytes)}" width="${share(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}"><span>${label}</span> <span>${amount}</span></div></foreignObject>`;
   });

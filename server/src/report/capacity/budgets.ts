@@ -1,4 +1,7 @@
-/** The bars of a TiKV's disk and memory, and the fold with their derivation and with all other bars. */
+/**
+ * This module draws the bars of TiKV's disk and memory, and a collapsed section with their derivation and the other
+ * bars.
+ */
 
 import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
 import type { Budget, SizeGlance } from '#core/model';
@@ -22,7 +25,7 @@ const messages = {
   sentence: tr('{text}.'),
 };
 
-/** The fold has at most so many bars. The table of parts has all. */
+/** The maximum number of bars in the collapsed section. The table of parts lists all budgets. */
 const foldedMost = 24;
 
 /** Returns the bars of the TiKV disk and of the TiKV machine that have the least room. */
@@ -30,7 +33,7 @@ export function mainBars(budgets: readonly Budget[], language: Language): Markup
   return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
 }
 
-/** Returns one fold with what else *Apply* would change, every part of the main bars, the factors behind them, and the other bars. */
+/** Returns a collapsed section with the side effects of *Apply*, the derivation of the main bars, and the other bars. */
 export function detailsFold(
   size: SizeGlance | null,
   notes: readonly string[],

@@ -1,4 +1,4 @@
-/** The controls of *What if*. They show the values of the files; the page's script adds those that the reader chooses. */
+/** This module draws the controls of *What if* with the values from the files. The page's script adds the user's values. */
 
 import { formatIn, tr, trAs, translate } from '#core/base';
 import { type WhatIfControl, workloadKeys } from '#core/generate';
@@ -18,17 +18,17 @@ const messages = {
   refusal: tr('{label}: {reason}'),
 };
 
-/** These stand below the sliders. The other pairs of − and + are folded. */
+/** The steppers (pairs of − and +) that are always visible below the sliders. The other steppers are collapsed. */
 const shownKeys: readonly string[] = ['tikv', 'disk'];
 
-/** Returns *Reset* and *Apply*. The page's script enables them. */
+/** Returns the *Reset* and *Apply* buttons. The page's script enables them. */
 export function controlButtons({ id, language, cluster }: View): Markup {
   const format = formatIn(language);
   return html`<div class="buttons"><button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
 <button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></div>`;
 }
 
-/** Returns the sliders of the workload, and − and + for the rest. The fold also says why a value cannot be changed. */
+/** Returns sliders for the workload and steppers for the rest. The collapsed section explains any disabled control. */
 export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
@@ -77,7 +77,7 @@ function dataAttribute(control: WhatIfControl): Markup {
   return html`data-control="${JSON.stringify(data)}"`;
 }
 
-/** Nodes that differ have no one value either, but a range. */
+/** Returns the text shown for a control's value: `?` if it is unknown. If the nodes differ, the text is a range. */
 function reading({ present, presentText }: WhatIfControl): string {
   return present === null && !/\d/.test(presentText) ? '?' : presentText;
 }

@@ -1,4 +1,4 @@
-/** The use of the resource that decides, against its limit. */
+/** This module draws the use of the limiting resource over time, against its limit. */
 
 import { monthName } from '#core/answers';
 import { formatIn, type Language, printShare, render, tr, translate } from '#core/base';
@@ -19,7 +19,10 @@ const looks = {
   before: 'hint dashed',
 };
 
-/** Returns the chart with its title, or nothing where nothing grows. The curve of `files` stands behind it, if it shows the same thing. */
+/**
+ * Returns the chart with its title, or undefined without growth. Adds the curve of `files` if it shows the same
+ * resource.
+ */
 export function limitPicture(
   size: SizeGlance,
   files: SizeGlance | null,
@@ -46,7 +49,7 @@ function nodesOf({ curve, needs }: SizeGlance, which: 'present' | 'needed', lang
   return formatIn(language)(messages.nodes, { count, name: curve ? componentNames[curve.component] : '' });
 }
 
-/** With `whatIf`, the curve of the files stands in the place of that of the order. */
+/** Returns the data of the chart. With `whatIf`, the curve of the files replaces the curve with the ordered nodes. */
 export function limitChart(
   curve: LimitCurve,
   language: Language,
@@ -56,10 +59,10 @@ export function limitChart(
   const { limit, month: reached } = curve;
   const before = whatIf?.before;
   const all = [...curve.points, ...(before?.points ?? [])];
-  // The axis is that of the what-if, so that its line has the whole width.
+  // Use the time range of the tried values, so that their line spans the whole width.
   const months = curve.points.at(-1)?.month || (before?.points.at(-1)?.month ?? 0);
   const old = before && upTo(before, months);
-  // The files have a growth and the what-if has none, so the use stays as it is.
+  // A single point means that the tried values have no growth although the files do, so draw a flat line.
   const points =
     curve.points.length === 1
       ? curve.points.flatMap((point) => [point, { ...point, month: months }])
@@ -91,7 +94,7 @@ export function limitChart(
       .flat()
       .filter((month) => month <= months)
       .map(tick),
-    // What comes long after the limit would flatten the lines.
+    // Cap the axis, because values far above the limit would flatten the lines.
     yMost: Math.max(
       limit * 1.1,
       Math.min(1, last.use.high),
@@ -111,7 +114,7 @@ export function limitChart(
   };
 }
 
-/** The middle line of a curve on an axis of so many months, cut where the axis ends. */
+/** Returns the mid estimate of a curve, scaled to an axis of `months` months and cut at the end of the axis. */
 function upTo({ points, sequel = [] }: LimitCurve, months: number): Point[] {
   const uses = [...points.map(({ month, use }) => ({ month, use: use.mid })), ...sequel];
   const line = uses.map(({ month, use }) => ({ x: month / months, y: use }));

@@ -1,4 +1,4 @@
-/** The table of the roles in the tab *Capacity*. */
+/** This module draws the table of roles in the *Capacity* tab. */
 
 import type { SizeGlance } from '#core/model';
 import { roleTable, toValue } from '#core/present';
@@ -6,12 +6,12 @@ import type { View } from '../links';
 import type { Markup } from '../markup';
 import { tableBlock } from '../summary';
 
-/** These have a row only where something is wrong with them. */
+/** The components that have a row only if they have a problem. */
 const quiet: readonly string[] = ['pd', 'monitoring'];
 
 const needsColumn = 2;
 
-/** Returns the table without the ranges of the counts. A need whose safe count is still to come has an ellipsis. */
+/** Returns the table with mid estimates instead of ranges. An ellipsis marks a need whose safe count is still pending. */
 export function rolesTable(size: SizeGlance, view: View): Markup {
   const needs = size.needs.map((need) => ({ ...need, count: { mid: need.count.mid } }));
   const { columns, rows, components } = roleTable({ ...size, needs }, view.language);

@@ -1,4 +1,4 @@
-/** The tab *Capacity*: the parts that follow the controls, and below them the next step and the folds of the files. */
+/** This module draws the *Capacity* tab: the parts that react to the controls, then the next step and the caveats. */
 
 import { tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
@@ -19,7 +19,7 @@ export function capacitySection(size: SizeResult, { input, noSpare }: ClusterRep
   const { language, button } = view;
   const { table, notes, next, sections } = sizeSummary(size, { language, input });
   const { status } = size.outcome;
-  // A step is in view only where something is wrong, and a chip only where it would make the answer firm.
+  // Show the steps only if there is a problem, and the chips only if the verdict is unknown. Otherwise collapse them.
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
   const chips = chipRows(view).shown;
   const items = notes.map((note) => html`<li>${value(note, view)}</li>`);
@@ -28,7 +28,7 @@ export function capacitySection(size: SizeResult, { input, noSpare }: ClusterRep
 ${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${fold(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }
 
-/** Returns the tab of a whole cluster that `size` refuses. Other values may still give an answer. */
+/** Returns the tab for a complete cluster that `size` refuses. The controls remain, because other values may work. */
 export function unsizedSection(outcome: Headline, view: View): Markup {
   return html`<div class="capacity">${capacityFrame({ ...outcome, about: '' }, null, view)}</div>`;
 }

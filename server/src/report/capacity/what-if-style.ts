@@ -1,4 +1,4 @@
-/** The part of the style sheet for *What if*. The page's script sets `--from` and `--to`, the places of a slider's two values. */
+/** The styles of *What if*. The page's script sets `--from` and `--to`, the positions of a slider's old and new value. */
 export const whatIfStyle = `
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
 .what-if > header { display: flow-root; min-height: 82px; padding-bottom: 10px; }

@@ -1,4 +1,7 @@
-/** The parts of the tab *Capacity* that follow its controls. A report draws them for the files, and `regionwise/whatIf` for other values. */
+/**
+ * This module draws the parts of the *Capacity* tab that react to the controls. A report draws them with the values
+ * of the files, and `regionwise/whatIf` draws them with other values.
+ */
 
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { CapacityHeadline, WhatIfResult } from '#core/commands';
@@ -19,14 +22,14 @@ const messages = {
   more: tr('Further new errors and warnings: {count}.'),
 };
 
-/** More new findings than this would push the bars out of sight. */
+/** The maximum number of new findings shown. More would push the bars off the screen. */
 const findingsMost = 3;
 
-/** The parts below the controls, from the top. */
+/** The parts below the controls, from top to bottom. */
 const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
-/** Returns the parts for the files. Only an editor can answer the controls, so a saved page has none. */
+/** Returns the parts with the values of the files. A saved page has no controls, because they need an editor. */
 export function capacityFrame(verdict: CapacityHeadline, size: SizeGlance | null, view: View): Markup {
   const own = { ...view, id: `${view.id}-what-if` };
   const results = resultParts(pictures(size, null, [], own), own);
@@ -35,12 +38,12 @@ export function capacityFrame(verdict: CapacityHeadline, size: SizeGlance | null
   return html`<div class="what-if" id="${own.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(own)}${status}</header>${controlsPart([], own)}${results}</div>`;
 }
 
-/** Returns the one part of the first stage. */
+/** Returns only the bars, as the answer for the stage `bars`. */
 export function barsPart(budgets: readonly Budget[], view: View): Markup {
   return resultPart('bars', mainBars(budgets, view.language), view);
 }
 
-/** Returns all parts for the tried values. A text is the reason why they cannot be tried; the results on show then stay, marked as stale. */
+/** Returns all parts for the tried values. A string `result` is an error: the old results then stay, marked as stale. */
 export function whatIfParts(
   controls: readonly WhatIfControl[],
   result: WhatIfResult | string,
@@ -88,7 +91,7 @@ function controlsPart(controls: readonly WhatIfControl[], view: View): Markup {
   return html`<div id="${view.id}-controls" data-part="controls">${controlPanel(controls, view)}</div>`;
 }
 
-/** Without `results`, every part is inert. */
+/** Returns the result parts. Without `results`, each part is empty and `inert`, so the page keeps its old content. */
 function resultParts(results: Results | undefined, view: View): Markup[] {
   return resultNames.map((name) => resultPart(name, results?.[name], view, results === undefined));
 }

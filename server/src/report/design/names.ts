@@ -1,4 +1,4 @@
-/** A design in a few words, the same in the plot, on its card and in a list to choose from. */
+/** This module describes a design in a few words, for the plot, the design's card and the list of choices. */
 
 import { formatIn, type Language, render, sum, tr } from '#core/base';
 import { costMessage } from '#core/generate';
@@ -7,7 +7,7 @@ import { designTitle, factsOf } from '#core/present';
 
 const machines = tr('{count} machines');
 
-/** Without prices, `cost` is the number of machines: points mean nothing to a buyer. */
+/** Returns the texts for a design. Without prices, `cost` is the number of machines, which is clearer than relative cost. */
 export function designWords(
   design: Design,
   result: DesignResult,

@@ -1,4 +1,7 @@
-/** The designs for a plan side by side, the recommended one first. In an editor each has a button, and the answers stand beside them. */
+/**
+ * This module draws the designs for a plan side by side, the recommended one first. In an editor, each design has a
+ * button, and a form of the plan is shown beside the designs.
+ */
 
 import { formatIn, type Language, printShare, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
@@ -72,14 +75,14 @@ ${plotStyle}`;
 
 type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOptions>;
 
-/** The whole page, with `{{nonce}}` still to be filled in. Without `input` it names no command, as in an editor. */
+/** Returns the whole page, with `{{nonce}}` unfilled. Without `input`, as in an editor, the page shows no commands. */
 export function designPage(designed: Designed, options: Options): string {
   return pageOf(designsBlock(designed, options, false), style, options.language, options.input !== undefined);
 }
 
 /**
- * The same with the form of the answers. `designed` has no files while the search goes on, and is absent before it
- * and where there is a `problem`.
+ * Returns the page with the form of the plan. `designed` has no files while the search runs. It is undefined before
+ * the search, and if there is a `problem`.
  */
 export function liveDesignPage(
   fields: readonly AnswerField[],
@@ -99,7 +102,7 @@ export function liveDesignPage(
     title: format(messages.answers),
     fields,
     busy: format(messages.searching),
-    // The headline is in sight already. A screen reader hears of it here.
+    // The headline is already visible, so this copy is only for screen readers.
     status: html`<span class="${isWhole ? 'unseen' : ''}">${prose(problem ?? status)}</span>`,
     result: designed && designsBlock(designed, { language }, true),
   });
@@ -123,17 +126,17 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const view = { id: 'design', language };
   const designs = shownDesigns(result);
   const [leading] = designs;
-  // The cards stand in for the comparison.
+  // The cards replace the comparison table.
   const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
   const onCards = designs.flatMap(({ risks }) => risks);
-  // Where the answer is in doubt, the reason and the way out come before the buttons.
+  // If the verdict is not a tick, show the reason and the advice before the buttons.
   const isInDoubt = leading !== undefined && result.outcome.status !== 'ok';
   const doubts = isInDoubt ? [...result.notes.slice(0, 1), ...result.instead] : [];
-  // The switch beside a live page stands in for the note on how to get prices.
+  // A live page has a switch for prices, which replaces the note on how to get them.
   const elsewhere = [...onCards, ...doubts, ...(isLive ? [translate(relativeCosts, language)] : [])];
   const shown = {
     ...summary,
-    // A page leaves out the first and the last part.
+    // Pad the list, because `summaryBlock` drops its first and last entries.
     subject: ['', ...summary.subject, ''],
     notes: summary.notes.filter(({ text }) => !elsewhere.includes(text)),
     next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
@@ -149,7 +152,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   return html`${heading}${summaryBlock(shown, view, html`${order}${designPlot(result, language)}`, lead)}`;
 }
 
-/** `at` is its place among the cards. Outside a live page, only an editor's script shows the button. */
+/** Returns the card of a design. `at` is its index. Outside a live page, the button is hidden until an editor shows it. */
 function card(design: Design, at: number, { result, files }: Designed, view: View, isLive: boolean): Markup {
   const { language } = view;
   const format = formatIn(language);
@@ -182,7 +185,7 @@ function card(design: Design, at: number, { result, files }: Designed, view: Vie
 <div>${own && clusterDrawing(own, { ...view, id: `${view.id}-${at + 1}` })}</div></section>`;
 }
 
-/** Read from the files, so that it shows what will be written. */
+/** Returns the drawing of a design. It is built from the design's files, so it shows exactly what will be written. */
 function clusterDrawing(files: readonly InputFile[], view: View): Markup | undefined {
   const { clusters, lines } = analyse(files, { language: view.language, withoutRules: true });
   const [cluster] = clusters;

@@ -1,4 +1,4 @@
-/** Cost against safety. Safety is an order and no number, so each design has a row: the safest at the top. */
+/** This module plots cost against safety. Safety is only a ranking, so each design has its own row, safest first. */
 
 import { type Language, printNumber, tr, translate } from '#core/base';
 import type { Design, DesignResult } from '#core/model';
@@ -54,7 +54,10 @@ export function designPlot(result: DesignResult, language: Language): Markup | u
   return html`<h3>${translate(messages.title, language)}</h3><figure class="plot"><p><small>${translate(messages.safer, language)}</small></p><span></span>${designs.toSorted(saferFirst).map(row)}<span></span><svg class="axis" width="100%" height="38" aria-hidden="true">${labels}<text x="100%" y="33" text-anchor="end">${translate(messages[first.costUnit], language)}</text></svg></figure>`;
 }
 
-/** By the failure that it survives, then by its replicas, then by the futures in which it holds. */
+/**
+ * Orders designs by the failure level that they survive, then by replicas, then by the fraction of futures that they
+ * meet.
+ */
 function saferFirst(a: Design, b: Design): number {
   const level = ({ survives }: Design) => levels.indexOf(levels.includes(survives) ? survives : 'host');
   return level(b) - level(a) || b.replicas - a.replicas || b.holds - a.holds;

@@ -1,4 +1,4 @@
-/** The top of the overview: the overall verdict, one sentence of reason, and the button that acts on it. */
+/** This module builds the lead, which is the top of the overview: the overall verdict, one reason, and an action button. */
 
 import { dateAfter, reasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
@@ -16,7 +16,7 @@ const messages = {
   recover: tr('What to do'),
 };
 
-/** The headline of each other tab. */
+/** The headline of each tab except the overview. */
 export type Outcomes = Readonly<Record<Exclude<ReportTab, 'overview'>, Headline>>;
 
 export interface Lead {
@@ -25,7 +25,10 @@ export interface Lead {
   readonly button?: Markup | undefined;
 }
 
-/** Returns the lead. An outage explains a verdict best, then an error in the files, then the answer that the verdict comes from. */
+/**
+ * Returns the lead. Its reason is a current outage, or else an error in the files, or else the answer behind the
+ * verdict.
+ */
 export function leadOf(cluster: ClusterReport, outcomes: Outcomes, view: View): Lead {
   const { language } = view;
   const { overall, survive, size, input } = cluster;
@@ -71,7 +74,7 @@ export function leadOf(cluster: ClusterReport, outcomes: Outcomes, view: View): 
   return { outcome, reason: sentencesOf(whole ?? '').find((one) => !one.startsWith(outcome.headline)) };
 }
 
-/** Tells whether the overall verdict is the order of `size`. */
+/** Returns true if the overall verdict is the recommendation of `size` to add nodes. */
 export function isLedByOrder({ overall, size }: ClusterReport): boolean {
   return (
     size !== undefined &&

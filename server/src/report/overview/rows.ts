@@ -1,4 +1,4 @@
-/** The five rows of the overview. Each has one answer, and leads to its details. */
+/** This module draws the five rows of the overview. Each row has one answer and links to its details. */
 
 import { isEnough, priceAfterOrder } from '#core/answers';
 import {
@@ -53,7 +53,7 @@ const messages = {
 
 const recoveryKeys = ['rto', 'rpo', 'restore'];
 
-/** Returns the rows. A part of a cluster, or a template, has only that of its files. */
+/** Returns the rows. An incomplete cluster or a template has only the row *Files*. */
 export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: View): Markup {
   const { language } = view;
   const { survive, size, objectives = [] } = cluster;
@@ -78,7 +78,7 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
   const withoutGoal = hasFaultyFiles ? messages.unjudged : messages.noGoal;
   const recovery = found?.status === 'ok' ? { ...found, headline: found.sentence } : (found ?? withoutGoal);
   const capacity = worst(size ? headroom(cluster, size, language) : outcomes.capacity, ofCapacity);
-  // `size` repeats a failure that the cluster does not survive, and the first row has that already.
+  // `size` repeats a failure that the cluster does not survive, but the first row already shows that failure.
   const isEcho =
     hasFaultyFiles && survive.outcome.status === 'failed' && size && !leadsWithOrder(size.outcome);
   const isUnasked = size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || isEcho);
@@ -99,7 +99,7 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
   return html`<div class="answer-rows">${rows}</div>`;
 }
 
-/** Returns the name of a row and its answer. A template says why there is no answer, and gets no mark. */
+/** Returns the name and the answer of a row. A `Template` says why there is no answer, and is shown without a mark. */
 function cells(name: string, answer: Headline | Template, language: Language): Markup {
   const text =
     'status' in answer
@@ -112,7 +112,10 @@ function worst<One extends Headline>(first: One, others: readonly One[]): One {
   return others.reduce((found, one) => (isWorse(one.status, found.status) ? one : found), first);
 }
 
-/** Returns the mark of `size` with what the nodes take. A trouble that the page's headline does not name keeps its own words. */
+/**
+ * Returns the status of `size` with the most data and QPS that the nodes can carry. Keeps the original headline if it
+ * reports a problem that the page's headline does not.
+ */
 function headroom(
   cluster: ClusterReport,
   { outcome, additions, headroom: { data, qps } }: SizeResult,
@@ -139,7 +142,7 @@ function headroom(
   };
 }
 
-/** Returns the total, which unfolds into its bill. */
+/** Returns the row with the total cost, which expands to the bill. */
 function costRow(size: SizeResult, total: number, view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);

@@ -1,4 +1,4 @@
-/** The tab *Overview*: one headline, five rows, the drawing, the assumptions and the purchase request. */
+/** This module draws the *Overview* tab: one headline, five rows, the drawing, the assumptions and the purchase request. */
 
 import { isEnough } from '#core/answers';
 import { tr, translate } from '#core/base';

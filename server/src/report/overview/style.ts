@@ -1,4 +1,4 @@
-/** The five rows of the overview. A row's link covers the whole row. */
+/** The styles of the overview's rows. A row's link covers the whole row. */
 export const overviewStyle = `
 .answer-rows { margin: 18px 0; }
 .answer-row { position: relative; display: grid; grid-template-columns: 104px 1fr auto; gap: 0 12px; align-items: baseline; padding: 9px 4px; border-top: 1px solid var(--line); font-size: 14px; }
