@@ -1,4 +1,4 @@
-/** The day where the user is: `2027-06-30`. */
+/** Returns the local date, such as `2027-06-30`. */
 export function today(): string {
   const now = new Date();
   const two = (part: number) => String(part).padStart(2, '0');

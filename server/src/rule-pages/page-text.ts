@@ -1,5 +1,5 @@
-// The build replaces this module with one that holds all pages: see `tools/build/lazy-texts.mjs`.
-// This form serves the tests and tools that run from the sources, in the root of the repository.
+// The build replaces this module with one that embeds all pages: see `tools/build/lazy-texts.mjs`. This version is
+// for the tests and tools that run from the sources, in the root of the repository.
 import { existsSync, readFileSync } from 'node:fs';
 import type { Language } from '#core/base';
 
