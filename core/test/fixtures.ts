@@ -40,7 +40,7 @@ const separator = '----';
 /** Runs all cases of a folder of `*.txt` files as mocha tests, one a case. */
 export function runFixtures(folder: string, commands: Readonly<Record<string, FixtureCommand>>): void {
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
-  it('has fixtures', () => assert.ok(names.length > 0, folder));
+  it('finds fixtures to run', () => assert.ok(names.length > 0, folder));
   for (const name of names.sort()) {
     describe(name, () => runFile(join(folder, name), commands));
   }

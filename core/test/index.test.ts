@@ -19,7 +19,7 @@ describe('the library', () => {
     ]);
   });
 
-  it('prints what the example of its page says', () => {
+  it('prints the output that the example in the manual shows', () => {
     const [, example = '', expected] =
       /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readFileSync('docs/reference/library.md', 'utf8')) ?? [];
     const lines: string[] = [];

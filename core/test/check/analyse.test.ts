@@ -36,7 +36,7 @@ const inert = {
 } as const;
 
 describe('analysis', () => {
-  it('gives a foreign file its kind and nothing else, broken or not', () => {
+  it('returns only the kind of an unrelated file, broken or not', () => {
     const { files, summary } = check([{ path: '.github/ci.yaml', text: foreign }], { language: 'en' });
     assert.deepEqual(files, [{ path: '.github/ci.yaml', kind: 'none', findings: [], ms: 0 }]);
     assert.deepEqual(summary, {
@@ -50,7 +50,7 @@ describe('analysis', () => {
     });
   });
 
-  it('tells what each file cost, by the clock that it is given', () => {
+  it('reports the time spent on each file, using the given clock', () => {
     let ticks = 0;
     const files = [
       { path: 'topology.yaml', text: topology },
@@ -64,7 +64,7 @@ describe('analysis', () => {
     );
   });
 
-  it('lets go of the analysis before', async () => {
+  it('keeps no reference to the previous analysis', async () => {
     setFlagsFromString('--expose-gc');
     const collect: () => void = runInNewContext('gc');
     const files = (text: string) => [{ path: 'topology.yaml', text }];
@@ -79,7 +79,7 @@ describe('analysis', () => {
     assert.ok(latest.byFile.has('topology.yaml'));
   });
 
-  it('counts ranges from 0 and says them in the reader’s language', () => {
+  it('counts ranges from 0, and renders messages in the reader’s language', () => {
     const of = (language: 'en' | 'zh-cn') =>
       check([{ path: 'a.yaml', text: topology }], { language }).files[0]?.findings.find(
         ({ code }) => code === 'tiup/unknown-field',
@@ -89,7 +89,7 @@ describe('analysis', () => {
     assert.match(of('zh-cn')?.message ?? '', /是否应为“port”/);
   });
 
-  it('is the same whether it starts anew or from the analysis before', () => {
+  it('gives the same result with and without the previous analysis', () => {
     const steps = [
       topology,
       topology.replace('prot', 'port'),
@@ -117,7 +117,7 @@ describe('analysis', () => {
     assert.equal(version(topology, { defaultVersion: 'v6.5.0' }), 'v6.5.0');
   });
 
-  it('leaves out a rule that fails, says so, and keeps the others', () => {
+  it('skips a rule that throws, reports that, and runs the others', () => {
     const fails: Rule = {
       ...inert,
       code: 'test/fails',
@@ -141,7 +141,7 @@ describe('analysis', () => {
     assert.equal(found[0]?.message.args.reason, 'no such thing');
   });
 
-  it('reads the instances of a cluster once as long as their text stays', () => {
+  it('reads the instances of a cluster only once while their text is unchanged', () => {
     const first = clusterOf(topology);
     const again = clusterOf(topology);
     assert.notEqual(first.instances[0]?.node, again.instances[0]?.node);

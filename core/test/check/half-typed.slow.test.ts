@@ -114,11 +114,11 @@ function isDeeper(next: string, line: string): boolean {
 }
 
 describe('a half-typed line', () => {
-  it('has faults to lose', () => {
+  it('starts from texts that have more than five findings', () => {
     for (const text of [...samples, manifest]) assert.ok(findings(text).size > 5, text);
   });
 
-  it('takes no finding away from other blocks', () => {
+  it('keeps the findings of other blocks', () => {
     const typed = fc.record({ sample: fc.nat(), line: fc.nat(), length: fc.nat() });
     fc.assert(
       fc.property(typed, ({ sample, line, length }) => {
@@ -132,7 +132,7 @@ describe('a half-typed line', () => {
     );
   });
 
-  it('takes no finding away from other lines, where nothing stands below it', () => {
+  it('keeps the findings of other lines if nothing is nested below it', () => {
     const texts = [...samples, manifest];
     const typed = fc.record({ of: fc.nat(), leaf: fc.nat(), length: fc.nat() });
     fc.assert(
@@ -153,7 +153,7 @@ describe('a half-typed line', () => {
     );
   });
 
-  it('at the end of a file takes no finding away from the lines above', () => {
+  it('keeps the findings of the lines above if it ends the file', () => {
     const lines = manifest.split('\n');
     const told = [...findings(manifest)].map((found) => Number(found.split(' ')[0]));
     for (const [index, line] of lines.entries()) {
@@ -169,7 +169,7 @@ describe('a half-typed line', () => {
     }
   });
 
-  it('leaves the items below it, where it is the first of a list', () => {
+  it('keeps the findings of later items if it is the first item of a list', () => {
     const text =
       'pd_servers:\n  - host: 10.0.0.9\ntikv_servers:\n  - host: 10.0.0.1\n    port: 1\n  - host: 10.0.0.2\n    prot: 2\n';
     const typed = text.replace('  - host: 10.0.0.1', '  ');

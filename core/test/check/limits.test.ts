@@ -58,7 +58,7 @@ describe('what other files change', () => {
   it('a rule with one copy is reported', () =>
     assert.match(findingsOf(filesOf({ ...three, rules: [{ count: 1 }] }, '')), /replicas\/single/));
 
-  it('a patch is said to be left out', () => {
+  it('a patch is reported as ignored', () => {
     const patch = `${manifest.slice(0, manifest.indexOf('\nspec:'))}\nspec:\n  tikv:\n    replicas: 9\n`;
     const answer = survive([
       { path: 'base.yaml', text: manifest },

@@ -69,7 +69,7 @@ function insideFile(result: CheckResult, text: string): void {
 }
 
 describe('any text', () => {
-  it('is answered, with places inside it, and the same from the analysis before', () => {
+  it('is analysed with positions inside the text, and with the same result as an incremental analysis', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...texts),

@@ -123,7 +123,7 @@ describe('templates', () => {
     });
   }
 
-  it('in quotes are told once as well', () => {
+  it('are reported once, also if they are in quotes', () => {
     const text = everywhere((name) => `x{{ ${name} }}`).replaceAll(/x(\{\{ \w+ \}\})(\d?)/g, '"$1$2"');
     const [file] = check([{ path: 'topology.yaml', text }], { language: 'en' }).files;
     const codes = (file?.findings ?? []).map(({ code }) => code);

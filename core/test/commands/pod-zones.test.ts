@@ -75,7 +75,7 @@ describe('the zones of Pods', () => {
 
   const assumed = /zones in turn/;
 
-  it('says where the order is assumed, and only there', () => {
+  it('says that the order is assumed only if it is', () => {
     const said = [sites, sites + hosts('aa'), hosts('aabbcc')].map((plan) => {
       const storesOnly = manifest(6, '').replace('replicas: 6,', `replicas: 6, ${spread},`);
       return [survive, size].map((answer) => assumed.test(JSON.stringify(answer(filesOf(storesOnly, plan)))));

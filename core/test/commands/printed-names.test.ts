@@ -41,7 +41,7 @@ describe('the name of a cluster in printed commands', () => {
       assert.equal(step?.setup !== undefined, word.includes('$'));
     });
 
-  it('may stand in either side of a change', () => {
+  it('may be given on either side of a change', () => {
     const edited = (head: string) => topology(`${head}\nmonitoring_servers: [{ host: 10.0.1.9 }]`);
     for (const [from, to] of [
       [comment, ''],
@@ -88,7 +88,7 @@ describe('the next steps after the loss of zones', () => {
       );
     });
 
-  it('leave the replacement of the zone to the long answer', () => {
+  it('mention the replacement of the zone only in the long answer', () => {
     const { next } = resultOf(why(topology(), { fail: 'zone=z3' }));
     const short = next.filter(({ isFallback }) => !isFallback).flatMap(({ commands }) => commands);
     assert.doesNotMatch(short.join('\n'), /scale-in|prune/);

@@ -72,7 +72,7 @@ describe('ways out of an unknown', () => {
     });
   }
 
-  it('guesses nothing where a subnet has several zones', () => {
+  it('guesses nothing if a subnet has several zones', () => {
     const flat = filesOf(topology.replace(/10\.0\.(\d)\./g, '10.0.0.$1'));
     assert.deepEqual(findings(flat).find(({ code }) => code === unknown)?.fixes, []);
   });

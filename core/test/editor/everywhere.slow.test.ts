@@ -25,7 +25,7 @@ function* keysOf(text: string): Iterable<{ readonly key: string; readonly at: nu
 const step = 23;
 
 describe('help at every place of the samples', () => {
-  it('has samples', () => assert.ok(samples.length > 5));
+  it('finds samples to test', () => assert.ok(samples.length > 5));
 
   for (const { path, text } of samples) {
     const analysis = analyse([{ path, text }], { language: 'en' });

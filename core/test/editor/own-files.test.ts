@@ -46,7 +46,7 @@ describe('the cursor in a plan', () => {
     });
   }
 
-  it('is nowhere in a comment', () => assert.equal(cursorAt('a: 1 # not', 9), undefined));
+  it('has no context inside a comment', () => assert.equal(cursorAt('a: 1 # not', 9), undefined));
 });
 
 describe('completion', () => {
@@ -87,7 +87,7 @@ describe('completion', () => {
     ]);
   });
 
-  it('offers words, and units behind a number', () => {
+  it('offers keywords, and units after a number', () => {
     assert.deepEqual(labels('profile: |'), ['physical', 'textbook']);
     assert.deepEqual(labels('workload:\n  data: 500|').slice(0, 3), ['500 GB', '500 TB', '500 MB']);
     assert.deepEqual(labels('failures: {host: 0.02|').slice(0, 1), ['0.02/year']);
@@ -127,7 +127,7 @@ describe('hover', () => {
     return hoverAt(parseFile('a.plan.yaml', text), offset, planTree, language)?.lines;
   };
 
-  it('tells what a key means, and a size in both families', () => {
+  it('explains a key, and gives a size in decimal and binary units', () => {
     assert.deepEqual(hover('workload:\n  da|ta: 500 GB\n'), [
       '**data** = 500 GB = 466 GiB',
       'Data with its indexes: logical, one copy, before compression.',
@@ -139,7 +139,7 @@ describe('hover', () => {
     assert.equal(hover('nothing: |1\n'), undefined);
   });
 
-  it('tells what a formula is', () => {
+  it('explains a formula', () => {
     const { text, offset } = at('formulas: {gc_life|_time: 1 h}\n');
     const lines = planHover(parseFile('a.plan.yaml', text), offset, 'en')?.lines;
     assert.deepEqual(lines, [

@@ -68,7 +68,7 @@ describe('a baseline', () => {
     });
   }
 
-  it('is in an order of its own', () => {
+  it('is sorted by path and code', () => {
     const names = baselineOf(result('b: x1 a1', 'a: x1'), (path) => path).findings;
     assert.deepEqual(
       names.map(({ path, code }) => path + code),
@@ -79,7 +79,7 @@ describe('a baseline', () => {
   for (const text of ['', '[]', '{"schema":"regionwise/baseline/2","findings":[]}', 'null']) {
     it(`is not ${JSON.stringify(text)}`, () => assert.equal(readBaseline(text), undefined));
   }
-  it('is not one with half an entry', () => {
+  it('is refused if an entry is invalid', () => {
     const entry = { path: 'a', code: 'x', fingerprint: '1', count: 1 };
     const text = (changed: object) =>
       JSON.stringify({ schema: 'regionwise/baseline/1', findings: [{ ...entry, ...changed }] });
@@ -97,7 +97,7 @@ describe('the fingerprint of a finding', () => {
     return fingerprint({ code: 'x', severity: 'hint', message: said, at, related: [], fixes: [] });
   };
 
-  it('is of what the message names, whatever its words', () => {
+  it('depends on the message’s arguments, not on its wording', () => {
     assert.match(of({ a: 1 }), /^[0-9a-f]{16}$/);
     assert.equal(of({ a: 1, b: 'x' }), of({ b: 'x', a: 1 }, 'Other words for {a}.'));
     const different = [of({}), of({ a: 1 }), of({ a: '1' }), of({ b: 1 }), of({ a: message({ en: '' }) })];

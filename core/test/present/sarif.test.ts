@@ -36,7 +36,7 @@ const result: CheckResult = {
 const region = { startLine: 4, startColumn: 7, endLine: 4, endColumn: 10 };
 
 describe('the SARIF of a check', () => {
-  it('has rule, level, place, related places and fixes, counted from 1', () => {
+  it('has rule, level, location, related locations and fixes, counted from 1', () => {
     const log = sarif(result, {
       version: '1.2.3',
       informationUri: 'https://example.org',

@@ -42,15 +42,15 @@ describe('the catalogue of rules', () => {
         found = findings(rule.example, rule.example.bad);
       });
 
-      it('is told of the bad example, and nothing else is', () => {
+      it('is reported for the wrong example, and no other rule is', () => {
         assert.deepEqual([...new Set(found.map(({ code }) => code))], [rule.code]);
       });
 
-      it('is not told of the good example, nor is anything else', () => {
+      it('is not reported for the right example, and no other rule is', () => {
         assert.deepEqual(codes(rule.example, rule.example.good), []);
       });
 
-      it('says everything in both languages, with every hole filled', () => {
+      it('has every message in both languages, with every placeholder filled', () => {
         for (const text of [rule.title.en, translate(rule.title, 'zh-cn')]) assert.notEqual(text.trim(), '');
         for (const { message, related, fixes } of found) {
           const said = [message, ...related.map((each) => each.message), ...fixes.map(({ title }) => title)];

@@ -94,7 +94,7 @@ describe('rules on healthy clusters', () => {
     );
   });
 
-  it('find nothing where zones have hosts of their own names and numbers', () => {
+  it('find nothing if each zone has its own host names and number of hosts', () => {
     fc.assert(
       fc.property(
         shapes,

@@ -81,7 +81,7 @@ describe('memory-usage-limit', () => {
   for (const [name, files, expected] of rows)
     it(name, () => assert.match(found(files, 'resources/usage-limit'), expected));
 
-  it('does not stand in for the limit of a Pod', () => {
+  it('does not replace the memory limit of a Pod', () => {
     assert.match(found(manifest('', limit('17GiB')), 'k8s/no-memory-limit'), /45 % of its Node/);
   });
 });

@@ -125,7 +125,7 @@ describe('room for the copies of a lost machine', () => {
     fc.assert(property, runs(25));
   });
 
-  it('is told by what PD counts, without a plan', () => {
+  it('is checked from PD’s counts if there is no plan', () => {
     const [topology] = filesOf({ title: '', zones: [4], full: 0, lacking: 0 });
     assert.ok(topology !== undefined);
     const found = (usedGib: number, state = 'Up') => {
@@ -162,7 +162,7 @@ describe('room for the copies of a lost machine', () => {
     assert.match(found(700, 'Down'), /cannot rebuild/);
   });
 
-  it('is information where a guess of the compression decides', () => {
+  it('is only information if it depends on the assumed compression', () => {
     const [topology] = filesOf({ title: '', zones: [4], full: 0, lacking: 0 });
     assert.ok(topology !== undefined);
     const severityAt = ([data, formulas]: readonly [string, string]) => {

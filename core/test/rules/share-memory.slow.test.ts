@@ -147,7 +147,7 @@ describe('the fix that shares the memory out', () => {
       );
     });
 
-  it('mends every machine that reads the line of the finding', () => {
+  it('fixes every machine that uses the line of the finding', () => {
     const ports = [0, 1].map((at) => [`port: ${20160 + at}`, `status_port: ${20180 + at}`]);
     // On the machine with TiDB, that server takes most, so its shortage is another finding.
     const text = exampleTopology({

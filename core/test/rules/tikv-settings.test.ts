@@ -180,7 +180,7 @@ describe('TiKV’s validation', () => {
     assert.deepEqual(keys?.toSorted(), ['raftstore.apply-pool-size', pool, pool]);
   });
 
-  it('takes an instance’s own line that mends a shared one', () => {
+  it('accepts an instance’s own setting that corrects a shared one', () => {
     const tikvConfig = ['coprocessor.region-max-size: 192MiB', 'server.grpc-concurrency: 0'];
     const tikv = [serverAt('10.0.1.1', withConfig('coprocessor.region-split-size: 128MiB'))];
     const text = exampleTopology({ version: 'v8.5.0', tikvConfig, tikv });

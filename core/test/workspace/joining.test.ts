@@ -61,17 +61,17 @@ describe('what a scenario adds or applies is no second cluster', () => {
       assert.equal(shown.map(({ path }) => path).join(' '), clusters);
     });
 
-  it('and leaves the dumps to the topology', () => {
+  it('applies the dumps to the topology', () => {
     const chosen = chooseCluster(analysed('now (more) state/config.json'), undefined);
     assert.equal(chosen.ok && chosen.result.replication.maxReplicas.value, 5);
   });
 
-  it('unless it is chosen by its path', () => {
+  it('can still be chosen by its path', () => {
     const chosen = chooseCluster(analysed('now more add'), 'more.yaml');
     assert.equal(chosen.ok && chosen.result.path, 'more.yaml');
   });
 
-  it('nor is a scale-out file that was read for the plan', () => {
+  it('does not count a scale-out file that was read for the plan either', () => {
     const chosen = chooseCluster(analysed('now.plan (now) (more)'), undefined);
     assert.equal(chosen.ok && chosen.result.path, 'now.yaml');
   });

@@ -39,13 +39,13 @@ describe('a plan beside its topology', () => {
     assert.deepEqual(service(placed), ['zone=z1 lost', 'zone=z2 quorum', 'zone=z3 quorum']);
   });
 
-  it('gives stores no labels, for PD learns those from the stores alone', () => {
+  it('gives stores no labels, because PD reads labels only from the stores', () => {
     const plan = 'hosts: { 10.0.0.1: { labels: { zone: z9 } } }\n';
     const answer = simulate(files(plan), { fail: 'zone=z9', seed: 1, language: 'en' });
     assert.equal(answer.ok, false);
   });
 
-  it('brings data and disks to the simulation', () => {
+  it('passes the data and the disks to the simulation', () => {
     const plan = 'observed: { storeUsed: 1 TB }\nhardware: { default: { disk: 2 TB } }\n';
     const answer = simulate(files(plan), { fail: 'host=h1', seed: 1, language: 'en' });
     assert.ok(answer.ok);
@@ -62,7 +62,7 @@ describe('a plan beside its topology', () => {
     );
   });
 
-  it('names the nearest host where it names one that is not there', () => {
+  it('suggests the most similar host for a host that does not exist', () => {
     const [, plan] = check(files('hosts:\n  10.0.9.11: { cpu: 4 }\n'), { language: 'en' }).files;
     const [finding] = plan?.findings ?? [];
     assert.equal(finding?.code, 'plan/unknown-host');

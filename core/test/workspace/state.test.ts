@@ -141,7 +141,7 @@ describe('a topology and the dumps of its cluster', () => {
     it(name, () => assert.deepEqual(codes(text, dumps), expected));
   }
 
-  it('warns of a store that cannot leave, for too few others are up', () => {
+  it('warns of a store that cannot leave because too few others are up', () => {
     const leaving = [{ at: '10.0.9.9', zone: 'z1', state: 'Offline' }];
     const severities = (stores: readonly Store[]) =>
       check(run(topology([...three, ['10.0.9.9', 'z1']]), { 'store.json': storeDump(stores) }), {
@@ -157,7 +157,7 @@ describe('a topology and the dumps of its cluster', () => {
     ]);
   });
 
-  it('PD’s settings and labels win', () => {
+  it('PD’s settings and labels override the topology', () => {
     const files = run(topology(three, '    replication.max-replicas: 5\n'), {
       'store.json': storeDump(up.map((store) => ({ ...store, zone: 'z7' }))),
       'config.json': config({ 'max-replicas': 1, 'location-labels': '' }),
@@ -187,7 +187,7 @@ describe('a topology and the dumps of its cluster', () => {
     assert.match(answer.result.assumptions.join('\n'), /come from the dumps \(store\)/);
   });
 
-  it('changes no file by a fix that was worked out from PD’s settings', () => {
+  it('offers no fix to a file that is based on PD’s settings', () => {
     const files = run(topology(three), {
       'store.json': storeDump(up),
       'config.json': config({ 'location-labels': '' }),

@@ -82,11 +82,11 @@ describe('a file too large to be read', () => {
   const filler = `# ${'x'.repeat(limits.fileLength)}\n`;
   const kindOf = (text: string) => readParsed(parseFile('a.yaml', text + filler)).kind;
 
-  it('is ours by its kind', () => {
+  it('is recognised by its kind', () => {
     assert.equal(kindOf('apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\n'), 'tidbcluster');
   });
 
-  it('is not ours where it defines that kind', () => {
+  it('is ignored if it is only the CRD of that kind', () => {
     const definition = 'kind: CustomResourceDefinition\nspec:\n  names:\n    kind: TidbCluster\n';
     assert.equal(kindOf(definition), 'none');
     assert.equal(kindOf(`${definition}---\nkind: TidbCluster\n`), 'tidbcluster');

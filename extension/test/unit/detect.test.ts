@@ -26,13 +26,13 @@ describe('detect', () => {
     it(`says ${expected} of ${what}`, () => assert.equal(detect(text), expected));
   }
 
-  it('knows our own files by their names, however little stands in them', () => {
+  it('recognises Regionwise’s own files by their names, even if they are nearly empty', () => {
     assert.equal(detect('', '/clusters/topology.plan.yaml'), 'plan');
     assert.equal(detect('events:\n', '/clusters/Zone.Scenario.yml'), 'scenario');
     assert.equal(detect('', '/clusters/plan.yaml'), 'empty');
   });
 
-  it('leaves empty files alone that are other tools’ by their place', () => {
+  it('ignores empty files whose path belongs to another tool', () => {
     for (const path of ['/a/.github/workflows/ci.yml', '/a/.gitlab-ci.yml'])
       assert.equal(detect('', path), 'none');
   });
@@ -59,7 +59,7 @@ describe('detect', () => {
     assert.equal(detect(readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8')), 'operator');
   });
 
-  it('stays linear on text that only nearly matches', () => {
+  it('takes linear time on text that nearly matches', () => {
     assert.equal(detect(`${'- '.repeat(500_000)}\n${' '.repeat(500_000)}`), 'none');
     assert.equal(detect(`${'\n'.repeat(500_000)}${' '.repeat(500_000)}-`), 'none');
     assert.equal(detect(`${'# \n'.repeat(500_000)}-`), 'none');

@@ -60,7 +60,7 @@ describe('the host of the form', () => {
     assert.equal(again.state.plan, 'plan a=1');
   });
 
-  it('never writes over an edit by hand, and loads the page anew for it', async () => {
+  it('never overwrites a manual edit, and reloads the page after one', async () => {
     const { state, type } = hosted();
     await type({ a: '1' });
     state.plan = 'plan a=5 # mine';

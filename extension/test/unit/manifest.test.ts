@@ -22,14 +22,14 @@ const sources = folders.flatMap((folder) =>
 describe('the manifest of the extension', () => {
   const manifest = read('package.json');
 
-  it('says every sentence in both languages', () => {
+  it('has every text in both languages', () => {
     const used = [...manifest.matchAll(/"%([^%]+)%"/g)].map(([, key]) => key);
     const keys = [...new Set(used)].sort();
     assert.deepEqual(Object.keys(json('package.nls.json')).sort(), keys);
     assert.deepEqual(Object.keys(json('package.nls.zh-cn.json')).sort(), keys);
   });
 
-  it('has the sentences of the code in Chinese, and no others', () => {
+  it('has Chinese for exactly the texts in the code', () => {
     const used = sources.flatMap((text) =>
       [...text.matchAll(/l10n\.t\(\s*'([^']+)'/g)].map(([, key]) => key),
     );
@@ -39,7 +39,7 @@ describe('the manifest of the extension', () => {
     );
   });
 
-  it('contributes the commands that the code registers, and keeps those from the palette that a row, a lens or a button offers', () => {
+  it('contributes the commands that the code registers, and hides those from the palette that a row, a lens or a button offers', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
     const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();

@@ -4,7 +4,7 @@ import { readMessage, readState } from '../../webview/messages';
 describe('messages from the page of the report', () => {
   const good = { type: 'reveal', line: 3, character: 0 } as const;
 
-  it('reads a click with and without a path, and drops what else it carries', () => {
+  it('reads a click with and without a path, and drops unknown fields', () => {
     assert.deepEqual(readMessage({ ...good, extra: 'x' }), good);
     assert.deepEqual(readMessage({ ...good, path: 'a.yaml' }), { ...good, path: 'a.yaml' });
   });
@@ -42,14 +42,14 @@ describe('messages from the page of the report', () => {
 });
 
 describe('the state that a page leaves behind', () => {
-  it('names the document and how far the reader was', () => {
+  it('has the document and the scroll position', () => {
     assert.deepEqual(readState({ uri: 'file:///t.yaml', scrollPx: 120 }), {
       uri: 'file:///t.yaml',
       scrollPx: 120,
     });
   });
 
-  it('starts at the top where the scroll position makes no sense', () => {
+  it('starts at the top if the scroll position is invalid', () => {
     for (const scrollPx of [undefined, '9', -4, Number.NaN]) {
       assert.deepEqual(readState({ uri: 'file:///t.yaml', scrollPx }), {
         uri: 'file:///t.yaml',
@@ -58,13 +58,13 @@ describe('the state that a page leaves behind', () => {
     }
   });
 
-  it('remembers the failure that is played', () => {
+  it('remembers the simulated failure', () => {
     const state = { uri: 'file:///t.yaml', played: { fail: 'zone=z1', cluster: 'shop' }, scrollPx: 0 };
     assert.deepEqual(readState(state), state);
     assert.deepEqual(readState({ ...state, played: 'zone=z1' }), { uri: state.uri, scrollPx: 0 });
   });
 
-  it('is nothing without a document', () => {
+  it('is undefined without a document', () => {
     for (const value of [undefined, null, {}, { uri: '' }, { uri: 5 }]) {
       assert.equal(readState(value), undefined);
     }

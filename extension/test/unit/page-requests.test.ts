@@ -5,7 +5,7 @@ import type { PageUpdate } from '../../webview/messages';
 type Page = { readonly html: string };
 
 describe('the requests of a live page', () => {
-  it('let the last one win, and have no current answer while it is under way', async () => {
+  it('use only the last answer, and have no current answer while that request runs', async () => {
     const drawing: { part: (page: Page) => void; end: (page: Page) => void; signal: AbortSignal }[] = [];
     const posted: PageUpdate[] = [];
     const requests = new PageRequests<Page>(
@@ -29,7 +29,7 @@ describe('the requests of a live page', () => {
     ]);
   });
 
-  it('tell the page of a failure', async () => {
+  it('report a failure to the page', async () => {
     const posted: PageUpdate[] = [];
     const requests = new PageRequests<Page>(
       () => Promise.reject(new Error('The server ended.')),

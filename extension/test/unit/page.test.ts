@@ -25,7 +25,7 @@ describe('the page of the report in a webview', () => {
     assert.ok(!page.includes('connect-src'));
   });
 
-  it('has the bridge in it, so that no click comes before it, and tells it the document, quoted', () => {
+  it('includes the bridge script, so that no click is missed, and passes it the quoted document', () => {
     const bridge =
       '<script nonce="N1" data-uri="file:///a &quot;b&quot;.yaml">listen()</script></body></html>';
     assert.ok(page.endsWith(bridge));

@@ -9,5 +9,5 @@ describe('links to the pages of the rules', () => {
     );
   });
 
-  it('lead to the code and back', () => assert.equal(ruleCode(rulePagePath('pd/even')), 'pd/even'));
+  it('convert to the rule’s code and back', () => assert.equal(ruleCode(rulePagePath('pd/even')), 'pd/even'));
 });

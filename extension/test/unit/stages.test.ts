@@ -26,14 +26,14 @@ function staged() {
 }
 
 describe('the stages of a what-if', () => {
-  it('bring the bars, the verdict and the safe counts of one step', async () => {
+  it('deliver the bars, the verdict and the safe counts of one step', async () => {
     const { move, answer, posted } = staged();
     move(1);
     await answer(3);
     assert.deepEqual(posted, ['1 bars', '1 verdict', '1 all']);
   });
 
-  it('bring only bars during a drag, and the rest for its last value', async () => {
+  it('deliver only the bars during a drag, and the rest for its last value', async () => {
     const { move, answer, posted } = staged();
     move(1, 2, 3);
     await answer(1);
@@ -52,7 +52,7 @@ describe('the stages of a what-if', () => {
     assert.deepEqual(posted, ['1 bars', '2 bars', '2 verdict']);
   });
 
-  it('end with an edit, and with a problem', async () => {
+  it('stop after an edit, and after a problem', async () => {
     const { requests, move, answer, posted, waiting } = staged();
     move(1, 2);
     requests.cancel();

@@ -34,7 +34,7 @@ describe('a control of What if', () => {
     });
   }
 
-  it('has no choice at the value of the files, stops at its ends, and leaves the others alone', () => {
+  it('records no choice at the files’ value, stops at its ends, and leaves the other controls unchanged', () => {
     const chosen = { data: step(9), disk: step(4) };
     assert.deepEqual(
       [1, 2, 4].map((at) => choose(disk(2, '2 TB'), chosen, at)),

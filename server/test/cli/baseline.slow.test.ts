@@ -18,7 +18,7 @@ describe('the baseline of check', () => {
   afterEach(() => desk.clear());
   const check = (...args: string[]) => desk.run(['check', '.', '--baseline', 'known.json', ...args]);
 
-  it('lets pass what it knows, and counts it as silenced', () => {
+  it('accepts known findings, and counts them as silenced', () => {
     const { code, out, err } = check('--format', 'json');
     const { files, summary, baseline } = JSON.parse(out) as CheckResult;
     assert.deepEqual([code, err, files.flatMap(({ findings }) => findings)], [0, '', []]);
@@ -26,7 +26,7 @@ describe('the baseline of check', () => {
     assert.ok(summary.silenced > 0);
   });
 
-  it('knows it on another line, in another language and from another folder', () => {
+  it('recognises a finding on another line, in another language and from another folder', () => {
     desk.write({ 'deep/a.yaml': `\n# moved\n\n${known}` });
     assert.equal(check().code, 0);
     assert.equal(check('--lang', 'zh-cn').code, 0);
@@ -34,7 +34,7 @@ describe('the baseline of check', () => {
     assert.deepEqual([inside.code, inside.err], [0, '']);
   });
 
-  it('tells what is new, the second of a kind too', () => {
+  it('reports new findings, also a second one of a known kind', () => {
     desk.write({ 'deep/a.yaml': more });
     const { code, out } = check('--format', 'json');
     const { files } = JSON.parse(out) as CheckResult;
@@ -42,7 +42,7 @@ describe('the baseline of check', () => {
     assert.deepEqual([code, fresh.includes('labels/value-pattern')], [1, true]);
   });
 
-  it('tells entries that are no longer met, unless their file was not looked at', () => {
+  it('reports entries that no longer occur, unless their file was not checked', () => {
     desk.write({ 'deep/a.yaml': topologyText(3, 3), 'other.yaml': topologyText(3, 2) });
     const { code, err } = check();
     assert.equal(code, 0);
@@ -55,7 +55,7 @@ describe('the baseline of check', () => {
     assert.match(check().err, /no longer found: 1 × labels\/value-pattern in deep\/a\.yaml/);
   });
 
-  it('has neither lines nor words of the files', () => {
+  it('contains no line numbers and no text of the files', () => {
     const text = readFileSync(join(desk.folder, 'known.json'), 'utf8');
     const { findings } = JSON.parse(text) as { findings: readonly object[] };
     for (const entry of findings)
@@ -63,7 +63,7 @@ describe('the baseline of check', () => {
     assert.ok(!text.includes('z3'));
   });
 
-  it('is refused where it is none, or there is none, or nothing names it', () => {
+  it('is refused if it is invalid, missing, or not named by --baseline', () => {
     desk.write({ 'odd.json': '{"findings": []}', 'broken.json': '{' });
     for (const name of ['odd.json', 'broken.json', 'absent.json']) {
       const { code, err } = desk.run(['check', '.', '--baseline', name]);

@@ -70,7 +70,7 @@ describe('regionwise collect', () => {
     });
   }
 
-  it('stops where the user has to fill in a name first', () => {
+  it('fails until the user sets the required variables', () => {
     const { code, err } = desk.shell('regionwise collect | sh');
     assert.notEqual(code, 0);
     assert.match(err, /VERSION/);

@@ -196,7 +196,7 @@ describe('a fault of Regionwise itself', () => {
 
   const env = { NODE_OPTIONS: '--require ./fault.cjs' };
 
-  it('is said in a sentence, with the way to report it, and ends with 2', () => {
+  it('is reported in one sentence that says how to report it, with exit code 2', () => {
     const { code, out, err } = desk.run(['check', 'good.yaml'], { env, alone: true });
     assert.deepEqual([code, out], [2, '']);
     assert.match(err, /^regionwise: something went wrong inside Regionwise: the clock stands still\n/);
@@ -204,7 +204,7 @@ describe('a fault of Regionwise itself', () => {
     assert.doesNotMatch(err, /\n {4}at /);
   });
 
-  it('shows where it happened to who asks', () => {
+  it('shows the stack trace on request', () => {
     const { err } = desk.run(['check', 'good.yaml'], {
       env: { ...env, REGIONWISE_DEBUG: '1' },
       alone: true,

@@ -20,7 +20,7 @@ describe('check --fix', () => {
   afterEach(() => desk.clear());
   const read = (name: string) => readFileSync(join(desk.folder, name));
 
-  it('makes the safe fixes and nothing else, and tells them with what is left', () => {
+  it('makes only the safe fixes, and lists them with the remaining findings', () => {
     desk.write({ 'a.yaml': faulty });
     const { code, out, err } = desk.run(['check', 'a.yaml', '--fix', '--format', 'json']);
     const { fixed = [], files } = JSON.parse(out) as CheckResult;
@@ -35,7 +35,7 @@ describe('check --fix', () => {
     assert.match(desk.run(['check', 'a.yaml', '--fix', '--lang', 'zh-cn']).out, /^没有可安全修复/);
   });
 
-  it('is done when it is done: a second run finds nothing to fix, and the diff shows all of it', () => {
+  it('is idempotent, and its diff shows every change', () => {
     const head = 'global:\n\tssh_prot: 22\n\tuser: tidb\n';
     const typed = head + whole.replace('pd_servers:\n', 'pd_server：\n');
     desk.write({ 'a.yaml': typed });
@@ -65,7 +65,7 @@ describe('check --fix', () => {
     });
   }
 
-  it('keeps mode and link, and leaves nothing beside the file', () => {
+  it('keeps the file’s mode and link, and leaves no temporary file', () => {
     desk.write({ 'deep/a.yaml': faulty });
     chmodSync(join(desk.folder, 'deep/a.yaml'), 0o640);
     symlinkSync('deep/a.yaml', join(desk.folder, 'link.yaml'));
@@ -96,7 +96,7 @@ describe('check --fix', () => {
     assert.match(read('secret.yaml').toString(), /hunter2\n.*\n {4}port: 3000/);
   });
 
-  it('--dry-run: a diff that git applies, to what --fix makes', () => {
+  it('--dry-run: prints a diff that git applies with the same result as --fix', () => {
     for (const [name, text] of [
       ['\u001b[31m"\n\u202e机', faulty],
       ['lf', faulty],
@@ -123,7 +123,7 @@ describe('check --fix', () => {
     assert.match(err, /fixed/);
   });
 
-  it('refuses what does not go together', () => {
+  it('refuses conflicting flags', () => {
     assert.match(desk.run(['check', 'a.yaml', '--dry-run']).err, /^regionwise: --dry-run shows/);
     assert.match(desk.run(['check', '-', 'a.yaml', '--fix']).err, /^regionwise: with --fix/);
   });

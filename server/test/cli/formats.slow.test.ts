@@ -14,7 +14,7 @@ describe('the formats of check', () => {
   });
   after(() => desk.clear());
 
-  it('json: the keys of the contract, ranges from 0', () => {
+  it('json: has the documented keys, with ranges from 0', () => {
     const { code, out } = desk.run(['check', '.', '--format', 'json']);
     const result = JSON.parse(out) as CheckResult;
     assert.equal(code, 1);
@@ -45,7 +45,7 @@ describe('the formats of check', () => {
       assert.ok(key in finding, key);
   });
 
-  it('text: place, severity, code, message; the line and carets below it; no colour in a pipe', () => {
+  it('text: prints position, severity, code and message, then the line with carets, and no colour in a pipe', () => {
     const { out } = desk.run(['check', 'deep']);
     assert.match(out, /^deep\/a,b\.yaml:\d+:\d+ {2}error {2}labels\/value-pattern {2}\S.*$/m);
     const lines = out.split('\n');
@@ -57,13 +57,13 @@ describe('the formats of check', () => {
     assert.ok(!out.includes('\u001b'));
   });
 
-  it('text: colour where it is asked for, none for NO_COLOR', () => {
+  it('text: uses colour on request, and none with NO_COLOR', () => {
     assert.ok(desk.run(['check', 'deep', '--color', 'always']).out.includes('\u001b['));
     const env = { NO_COLOR: '1', FORCE_COLOR: '1' };
     assert.ok(!desk.run(['check', 'deep'], { env }).out.includes('\u001b['));
   });
 
-  it('github: one command a finding, properties escaped', () => {
+  it('github: prints one command for each finding, with escaped properties', () => {
     const { out } = desk.run(['check', 'deep', '--format', 'github']);
     for (const line of out.trimEnd().split('\n')) assert.match(line, /^::(error|warning|notice) file=/);
     assert.match(
@@ -72,7 +72,7 @@ describe('the formats of check', () => {
     );
   });
 
-  it('markdown: a table for each file with findings', () => {
+  it('markdown: prints a table for each file with findings', () => {
     const { out } = desk.run(['check', '.', '--format', 'markdown']);
     assert.match(out, /^\*\*Regionwise\*\*: 1 error/);
     assert.match(out, /^### deep\/a,b\.yaml$/m);
@@ -80,7 +80,7 @@ describe('the formats of check', () => {
     assert.ok(!out.includes('### good.yaml'));
   });
 
-  it('sarif: 2.1.0, every result with a rule, a relative address and a region from 1', () => {
+  it('sarif: is version 2.1.0, and every result has a rule, a relative URI and a region from 1', () => {
     const { code, out } = desk.run(['check', '.', '--format', 'sarif']);
     assert.equal(code, 1);
     const log = JSON.parse(out);
@@ -107,7 +107,7 @@ describe('the formats of check', () => {
     assert.equal((JSON.parse(out) as CheckResult).files.length, 60);
   });
 
-  it('is quiet where the reader goes away', () => {
+  it('prints no error if the reader closes the pipe', () => {
     const { err } = desk.shell('regionwise check many --format json | head -c 10');
     assert.equal(err, '');
   });
@@ -117,7 +117,7 @@ describe('the formats of survive', () => {
   const desk = new Desk().write({ 'shop.yaml': topologyText(3, 2) });
   after(() => desk.clear());
 
-  it('json: the keys of the contract, shares from 0 to 1', () => {
+  it('json: has the documented keys, with shares from 0 to 1', () => {
     const { code, out } = desk.run(['survive', 'shop.yaml', '--format', 'json']);
     const result = JSON.parse(out) as SurviveResult;
     assert.equal(code, 0);
@@ -137,7 +137,7 @@ describe('the formats of survive', () => {
     assert.ok(levels('--top', '1').every(({ failures }) => failures.length === 1));
   });
 
-  it('text: columns below one another, in Chinese too', () => {
+  it('text: aligns the columns, in Chinese too', () => {
     for (const language of ['en', 'zh-cn']) {
       const { out } = desk.run(['survive', 'shop.yaml', '--top', '9', '--lang', language]);
       assert.match(out, /z1 \+ z2 +3 +✕ .* 100 ?%/);
@@ -150,7 +150,7 @@ describe('the report of the demo', () => {
   const desk = new Desk().write({ 'shop/topology.yaml': topologyText(3, 2) });
   after(() => desk.clear());
 
-  it('is written, the same for the same input, and says where', () => {
+  it('is the same for the same input, and its path is printed', () => {
     const once = desk.run(['demo', 'shop', '--html', 'out/deep/report.html']);
     assert.equal(once.code, 0);
     assert.match(
@@ -181,7 +181,7 @@ describe('what a person reads', () => {
   const desk = new Desk();
   after(() => desk.clear());
 
-  it('what a template repeats for every store is told once, with the other lines', () => {
+  it('a finding that a template repeats for every store is reported once, with the other lines', () => {
     const text = topologyText(3, 20).replaceAll(
       '    config:\n',
       '    config:\n      raftstore.sync-log: true\n',

@@ -86,7 +86,7 @@ describe('what a file hides in its names', () => {
     });
   }
 
-  it('comes exactly to a program that reads JSON', () => {
+  it('is passed unchanged to a program that reads JSON', () => {
     const checked = JSON.parse(desk.run(['check', 'one', '--format', 'json']).out) as CheckResult;
     assert.deepEqual(
       checked.files.map(({ path }) => path),

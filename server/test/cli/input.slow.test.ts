@@ -72,7 +72,7 @@ describe('the input of the command', () => {
     });
   }
 
-  it('is told of letters in the code page of another country, which nobody can guess', () => {
+  it('is reported if it uses an unknown code page', () => {
     desk.write({ 'a.yaml': Buffer.from(`# c\u00f4t\u00e9 serveur\n${good}`, 'latin1') });
     const [file] = check(['a.yaml']).files;
     assert.deepEqual(
@@ -104,7 +104,7 @@ describe('the input of the command', () => {
     assert.deepEqual([files[0]?.path, files[0]?.kind], ['<stdin>', 'tiup']);
   });
 
-  it('stands for the file that --stdin-filename names, with all that belongs to it', () => {
+  it('replaces the file that --stdin-filename names, and is read with that file’s companions', () => {
     desk.write({
       '.git/HEAD': '',
       'deep/.regionwise.yaml': 'ignore: [{code: tiup/*}]\n',
@@ -138,7 +138,7 @@ describe('the input of the command', () => {
     assert.deepEqual(paths(check(['.'])), ['a/c.yaml', 'b.yml']);
   });
 
-  it('takes of the other files of a folder only what holds rules or policies', () => {
+  it('takes other files of a folder only if they hold rules or policies', () => {
     const rule = '[{"group_id": "pd", "id": "default", "role": "voter", "count": 3}]';
     desk.write({
       'a/package.json': '{"name": "servers", "overrides": {}}',
@@ -159,7 +159,7 @@ describe('the input of the command', () => {
     assert.deepEqual(paths(check(['a/dump.sql'])), ['a/dump.sql']);
   });
 
-  it('does not run in circles', () => {
+  it('does not follow a cycle of symbolic links', () => {
     desk.write({ 'a/b.yaml': good });
     symlinkSync(desk.folder, join(desk.folder, 'a', 'again'));
     assert.deepEqual(paths(check(['.'])), ['a/b.yaml']);
@@ -170,7 +170,7 @@ describe('the input of the command', () => {
     assert.deepEqual(paths(check(['a.yaml', '.', './a.yaml', join(desk.folder, 'a.yaml')])), ['a.yaml']);
   });
 
-  it('says absolute paths only of files elsewhere that were named so', () => {
+  it('prints an absolute path only for an outside file that was named by one', () => {
     const other = new Desk().write({ 'x.yaml': good });
     desk.write({ 'in/y.yaml': good });
     const file = join(other.folder, 'x.yaml');
@@ -178,7 +178,7 @@ describe('the input of the command', () => {
     other.clear();
   });
 
-  it('goes on past a file that is missing, and ends with 2', () => {
+  it('continues after a missing file, and exits with 2', () => {
     desk.write({ 'a.yaml': good });
     const { code, out, err } = desk.run(['check', 'a.yaml', 'b.yaml']);
     assert.equal(code, 2);
@@ -186,7 +186,7 @@ describe('the input of the command', () => {
     assert.match(err, /^regionwise: b\.yaml: no such file/);
   });
 
-  it('takes the base that a scale-out file names, without telling its findings', () => {
+  it('reads the base that a scale-out file names, without reporting its findings', () => {
     const base = good.replace('host: h1-1', 'host: ""');
     desk.write({ 'base/prod.yaml': base, 'so.yaml': `# regionwise: base=base/prod.yaml\n${scaleOut}` });
     const { files } = check(['so.yaml']);

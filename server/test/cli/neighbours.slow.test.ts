@@ -96,7 +96,7 @@ describe('what must not be read beside a topology', () => {
     });
   }
 
-  it('refuses an answer where it was asked for by name', () => {
+  it('stops the answer if the file was named explicitly', () => {
     const { code, out, err } = run('survive w/a w/secret.yaml');
     assert.deepEqual([code, out, err], [2, '', 'regionwise: w/secret.yaml: cannot be read (EACCES)\n']);
     assert.equal(run('check w/locked').err, 'regionwise: w/locked: cannot be read (EACCES)\n');

@@ -7,7 +7,7 @@ describe('regionwise new', () => {
   const desk = new Desk();
   after(() => desk.clear());
 
-  it('writes a topology and its plan, in which nothing is found', () => {
+  it('writes a topology and its plan that have no findings', () => {
     const made = desk.run(['new', '--machines', '9', '--zones', '3', '-o', 'shop/tidb.yaml']);
     assert.deepEqual(made, {
       code: 0,
@@ -19,7 +19,7 @@ describe('regionwise new', () => {
     assert.match(desk.run(['survive', 'shop']).out, /Survives the loss of any one zone/);
   });
 
-  it('never writes over a file, and then writes none', () => {
+  it('never overwrites a file, and writes nothing if one exists', () => {
     desk.write({ 'old/topology.plan.yaml': 'mine' });
     const { code, err } = desk.run(['new', '--output', 'old/topology.yaml']);
     assert.equal(code, 2);
@@ -28,7 +28,7 @@ describe('regionwise new', () => {
     assert.equal(readFileSync(join(desk.folder, 'old/topology.plan.yaml'), 'utf8'), 'mine');
   });
 
-  it('prints a topology that can be piped on', () => {
+  it('prints a topology that can be piped to another command', () => {
     const { out } = desk.run(['new', '--platform', 'kubernetes']);
     assert.match(out, /^kind: TidbCluster$/m);
     assert.equal(desk.run(['check', '-', '--fail-on', 'hint'], { stdin: out }).code, 0);

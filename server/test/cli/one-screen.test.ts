@@ -81,7 +81,7 @@ describe('an answer in the terminal', () => {
     });
   }
 
-  it('fits for drawn clusters', () => {
+  it('fits one screen for random clusters', () => {
     fc.assert(
       fc.property(questions, fc.constantFrom('en', 'zh-cn'), ({ files, fail }, language) =>
         assertAnswersFit(files, language, fail),
@@ -90,7 +90,7 @@ describe('an answer in the terminal', () => {
     );
   }).timeout(0);
 
-  it('fits whatever the length of its parts', () => {
+  it('fits one screen whatever the length of its parts', () => {
     const text = fc
       .nat(120)
       .chain((count) => fc.constantFrom('word ', '副本', 'x').map((one) => one.repeat(count)));

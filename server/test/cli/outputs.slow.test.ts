@@ -42,7 +42,7 @@ describe('several outputs of check', () => {
     });
   }
 
-  it('refuses what is no format and no file, and writes nothing then', () => {
+  it('refuses an invalid format or file name, and writes nothing', () => {
     for (const value of ['sarif', 'xml=a.xml', 'json=', '=a']) {
       const { code, err } = desk.run(['check', 'a.yaml', '--output', 'json=d.json', '--output', value]);
       assert.equal(code, 2);
@@ -51,7 +51,7 @@ describe('several outputs of check', () => {
     assert.ok(!existsSync(join(desk.folder, 'd.json')));
   });
 
-  it('ends with 2 where a file cannot be written, with the result on standard output', () => {
+  it('exits with 2 if a file cannot be written, and still prints the result', () => {
     const { code, out, err } = desk.run(['check', 'a.yaml', '--output', 'json=a.yaml/x.json']);
     assert.equal(code, 2);
     assert.match(out, /labels\/value-pattern/);

@@ -42,7 +42,7 @@ describe('commands on pasted output', () => {
     });
   }
 
-  it('check finds what it finds after import, and fixes nothing', () => {
+  it('check reports the same findings as after an import, and fixes nothing', () => {
     const codes = (result: { files: { findings: { code: string }[] }[] }) =>
       result.files.flatMap(({ findings }) => findings.map(({ code }) => code)).sort();
     const before = readdirSync(desk.folder);

@@ -29,11 +29,11 @@ describe('the answer comes before its extras', () => {
     });
   }
 
-  it('but JSON comes whole', async () => {
+  it('except in JSON, which is printed in one piece', async () => {
     assert.equal((await writesOf(`simulate ${scenario} --format json`)).length, 1);
   });
 
-  it('to a program as a preview, which lacks only the advice', () => {
+  it('as a preview for a program, which lacks only the advice', () => {
     const files = readdirSync('samples/writes')
       .map((name) => `samples/writes/${name}`)
       .filter((path) => path.endsWith('.yaml'))

@@ -14,14 +14,14 @@ describe('how far a long run is', () => {
     return lines.join('');
   };
 
-  it('is not told of quick ones', () => assert.equal(said(4.9), ''));
-  it('is told ever more rarely', () => {
+  it('is not shown for quick runs', () => assert.equal(said(4.9), ''));
+  it('is shown at growing intervals', () => {
     assert.equal(
       said(41, (ms) => ms / 50_000),
       'region.json: 10 %\nregion.json: 20 %\nregion.json: 40 %\nregion.json: 80 %\n',
     );
   });
-  it('is the time where nobody knows the share', () => {
+  it('is shown as elapsed time if the share is unknown', () => {
     assert.equal(said(12), 'region.json: 5 s …\nregion.json: 10 s …\n');
   });
 });

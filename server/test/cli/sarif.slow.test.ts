@@ -44,7 +44,7 @@ describe('the SARIF of the command', () => {
     });
   }
 
-  it('would not pass as anything', () => {
+  it('is checked by a validator that rejects invalid SARIF', () => {
     assert.equal(validate({ version: '2.1.0' }), false);
     assert.equal(validate({ version: '2.1.0', runs: [{ tool: { driver: {} } }] }), false);
   });

@@ -28,7 +28,7 @@ describe('the settings of a folder', () => {
     return { exit, summary, found, told: found.filter((one) => one.code === code).map(({ path }) => path) };
   };
 
-  it('silence a finding below, by code, family and path, and count it', () => {
+  it('silence findings in subfolders by code, family and path, and count them', () => {
     desk.write({ 'prod/a.yaml': slip, 'staging/b.yaml': slip });
     const before = check('.');
     assert.deepEqual([before.told, before.summary.silenced], [['prod/a.yaml', 'staging/b.yaml'], 0]);
@@ -41,7 +41,7 @@ describe('the settings of a folder', () => {
     assert.match(desk.run(['check', 'staging']).out, /No findings in 2 files, \d silenced/);
   });
 
-  it('count up to the root of the repository, and not beyond', () => {
+  it('apply up to the root of the repository, and not beyond', () => {
     const ignore = `ignore: [{ code: ${code} }]\n`;
     desk.write({ 'a/b/t.yaml': slip, '.regionwise.yaml': ignore });
     assert.deepEqual(check('a/b/t.yaml').told, []);
@@ -49,7 +49,7 @@ describe('the settings of a folder', () => {
     assert.deepEqual(check('a/b/t.yaml').told, ['a/b/t.yaml']);
   });
 
-  it('end: the finding is back, and the end is told as information', () => {
+  it('expire, after which the finding returns and the expiry is reported as information', () => {
     desk.write({ 't.yaml': slip });
     for (const [until, told] of [
       ['2001-01-01', ['t.yaml']],
@@ -90,7 +90,7 @@ describe('the settings of a folder', () => {
     });
   }
 
-  it('decide the exit code, the nearest first, below the flag', () => {
+  it('decide the exit code, with the nearest file first, unless a flag overrides them', () => {
     desk.write({
       'a/t.yaml': slip,
       '.regionwise.yaml': 'failOn: hint\n',
@@ -100,7 +100,7 @@ describe('the settings of a folder', () => {
     assert.equal(check('a/t.yaml', '--fail-on', 'error').exit, 1);
   });
 
-  it('count outside a repository up to where the command runs, or to the folder that it was given', () => {
+  it('apply outside a repository up to the working folder, or up to the given folder', () => {
     const outside = new Desk().write({
       'above/.regionwise.yaml': 'failOn: never\n',
       'above/a/b/t.yaml': slip,
@@ -113,7 +113,7 @@ describe('the settings of a folder', () => {
     outside.clear();
   });
 
-  it('choose the language, below the flag', () => {
+  it('choose the language, unless a flag overrides them', () => {
     desk.write({ 't.yaml': slip, '.regionwise.yaml': 'language: zh-cn\n' });
     assert.match(desk.run(['check', 't.yaml']).out, /共检查/);
     assert.match(desk.run(['check', 't.yaml', '--lang', 'en']).out, /in 2 files/);

@@ -20,7 +20,7 @@ describe('an excerpt', () => {
     assert.deepEqual(shown('host: h2s', 6, 9), ['    1 | host: h2s', '      |       ^^^']);
   });
 
-  it('underlines something where the range is empty, or behind the end', () => {
+  it('underlines something even if the range is empty or past the end', () => {
     assert.deepEqual(shown('host:', 5, 5), ['    1 | host:', '      |      ^']);
     assert.deepEqual(shown('host:', 50, 60), ['    1 | host:', '      |      ^']);
   });
@@ -37,13 +37,13 @@ describe('an excerpt', () => {
     assert.equal(source.slice(carets.indexOf('^'), carets.lastIndexOf('^') + 1), 'bad');
   });
 
-  it('shows the first line of a range over several', () => {
+  it('shows the first line of a range that spans several lines', () => {
     const range = { start: { line: 0, character: 2 }, end: { line: 3, character: 1 } };
     assert.equal(excerpt(['ab: |', '  c'], range)?.underline, '^^^');
     assert.equal(excerpt([], range), undefined);
   });
 
-  it('lets no file command the terminal', () => {
+  it('passes no control characters of a file to the terminal', () => {
     assert.deepEqual(shown('a\u001b[2Jb', 1, 2), ['    1 | a\ufffd[2Jb', '      |  ^']);
     assert.equal(sanitize('a\u202eb\u0007\u009b'), 'a\ufffdb\ufffd\ufffd');
     assert.equal(sanitizeLine('a\r\nb\nc\td'), 'a b c\td');
@@ -99,7 +99,7 @@ describe('arguments', () => {
     return [operands, values.has('all'), values.number('top'), values.text('format')];
   };
 
-  it('are read in any order, the last of a kind counts', () => {
+  it('are read in any order, and the last of a repeated flag wins', () => {
     assert.deepEqual(read('a', '--top', '3', '-', '--all', 'b', '--format=text', '--format', 'json'), [
       ['a', '-', 'b'],
       true,
@@ -108,13 +108,13 @@ describe('arguments', () => {
     ]);
   });
 
-  it('are all operands behind `--`', () => {
+  it('are all operands after `--`', () => {
     assert.deepEqual(read('--all', '--', '--top', '-x'), [['--top', '-x'], true, undefined, undefined]);
   });
 });
 
 describe('a command line', () => {
-  it('can be typed again', () => {
+  it('is quoted so that it can be run again', () => {
     assert.equal(
       commandLine(['demo', 'my files', "it's", '--html', 'out/r.html']),
       "regionwise demo 'my files' 'it'\\''s' --html out/r.html",

@@ -57,7 +57,7 @@ describe('why on the command line', () => {
 
   const why = (...args: string[]) => desk.run(['why', 'topology.yaml', '--state', 'state', ...args]);
 
-  it('tells what holds Regions up, with the figures of the filter', () => {
+  it('says what blocks Regions, with the figures of the filter', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
     assert.match(out, /^▲ PD cannot place 100 % of the Regions as the rules ask\n/);
@@ -67,7 +67,7 @@ describe('why on the command line', () => {
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the dumps \(store, region\)/);
   });
 
-  it('shows what was tried for a Region, and every store as a place', () => {
+  it('shows what was tried for a Region, and every store as a candidate', () => {
     const { code, out } = why('--region', '10', '--all');
     assert.equal(code, 1);
     assert.match(out, /10\.0\.1\.3:20160 {2}voter, down +Down/);
@@ -94,13 +94,13 @@ describe('why on the command line', () => {
     assert.doesNotMatch(desk.run(['why', 'other/three.yaml']).out, /Next:/);
   });
 
-  it('speaks Chinese', () => {
+  it('answers in Chinese', () => {
     const { out } = why('--lang', 'zh-cn', '--region', '10', '--all');
     assert.match(out, /PD 不会为 Region 10 生成 operator。pd\/default 的副本无处放置。/);
     assert.match(out, /前提假设/);
   });
 
-  it('json: the keys of the contract', () => {
+  it('json: has the documented keys', () => {
     const parse = (...args: string[]) => JSON.parse(why('--format', 'json', ...args).out) as WhyResult;
     const common = ['schema', 'outcome', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
     const overall = parse();

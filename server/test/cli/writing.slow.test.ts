@@ -72,7 +72,7 @@ describe('a file that a command writes', () => {
     assert.equal(text('got'), text('piped'));
   });
 
-  it('is written in a folder that takes no other file', () => {
+  it('is written even if its folder allows no other file', () => {
     chmodSync(at('out/old'), 0o666);
     const write = (file: string) =>
       desk.run(['check', 'a.yaml', '--output', `json=${file}`], { humbly: true }).err;
@@ -82,7 +82,7 @@ describe('a file that a command writes', () => {
     assert.equal(write('shut/new'), 'regionwise: shut/new: cannot be written (EACCES)\n');
   });
 
-  it('is refused where no folder can be made for it', () => {
+  it('is refused if its folder cannot be created', () => {
     const { code, err } = desk.run(['check', 'a.yaml', '--output', 'sarif=/proc/nope/deep/x.sarif']);
     assert.deepEqual([code, err], [2, 'regionwise: /proc/nope/deep/x.sarif: cannot be written (ENOENT)\n']);
   });

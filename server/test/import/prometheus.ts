@@ -66,7 +66,7 @@ describe('import --prometheus', () => {
   };
   const plan = () => readFileSync(join(desk.folder, 'prod/topology.plan.yaml'), 'utf8');
 
-  it('finds the peak, its mix, the machines and the growth, and size takes the plan', async () => {
+  it('finds the peak, its mix, the machines and the growth, and size accepts the plan', async () => {
     const { values, warnings, nodes } = await measure('prod', '--pd', pd.url);
     assert.deepEqual(values, {
       'workload.data': '2 TB',
@@ -112,7 +112,7 @@ describe('import --prometheus', () => {
     assert.match(warnings.join('\n'), /no data for pd_scheduler_store_status, so workload.data/);
   });
 
-  it('keeps a name as text in PromQL, and fits no growth to one day', async () => {
+  it('escapes a name in PromQL, and fits no growth to a single day', async () => {
     const { values, warnings } = await measure(oddName);
     assert.deepEqual([values['workload.qps'], values['workload.growth']], ['12000', undefined]);
     assert.match(warnings.join('\n'), /It takes a week to fit/);

@@ -17,7 +17,7 @@ describe('language server: features', () => {
   });
 
   describe('code actions', () => {
-    it('mend a mistake and change nothing else', async () => {
+    it('fix a mistake and change nothing else', async () => {
       const uri = client.open(misspelt);
       const [fix] = await client.actionsAt(uri, 'prot');
       assert.equal(fix?.isPreferred, true);
@@ -49,7 +49,7 @@ describe('language server: features', () => {
       assert.deepEqual(titles, [...new Set(titles)]);
     });
 
-    it('apply all safe fixes at once, made when chosen', async () => {
+    it('apply all safe fixes at once, and compute the edit when it is chosen', async () => {
       const uri = client.open(misspelt.replace('10.1.1.1\n', '10.1.1.1\n    client_prot: 2379\n'));
       assert.equal(mistakes(await client.diagnostics(uri)).length, 2);
       const [all, ...more] = await client.actionsAt(uri, 'pd_servers', ['source.fixAll']);
@@ -61,7 +61,7 @@ describe('language server: features', () => {
       assert.deepEqual(mistakes(await client.diagnostics(uri)), []);
     });
 
-    it('apply what only a fix brings to light, too, as edits to the text that stands there', async () => {
+    it('also apply fixes that only appear after another fix, as edits to the current text', async () => {
       const mended = healthy.replace('10.1.1.1\n', '10.1.1.1\n    client_port: 2379\n');
       const uri = client.open(mended.replace('client_port: 2379', 'client_prot: "2379"'));
       const [all] = await client.actionsAt(uri, 'client_prot', ['source.fixAll']);
@@ -71,7 +71,7 @@ describe('language server: features', () => {
       assert.deepEqual(await client.actionsAt(uri, 'pd_servers', ['source.fixAll']), []);
     });
 
-    it('offer nothing where nothing is wrong', async () => {
+    it('offer nothing if nothing is wrong', async () => {
       const uri = client.open(healthy);
       assert.deepEqual(await client.actionsAt(uri, 'tikv_servers'), []);
       assert.deepEqual(await client.actionsAt(client.open(foreign, 'build.yaml'), 'jobs'), []);
@@ -122,7 +122,7 @@ spec:
     assert.deepEqual(await client.ask('textDocument/documentSymbol', client.open(foreign, 'build.yaml')), []);
   });
 
-  it('says in a hover what a setting does and what is in force', async () => {
+  it('says in a hover what a setting does and which value applies', async () => {
     const uri = client.open(healthy.replace('    replication.isolation-level: zone\n', ''));
     const hover = async (what: string) => {
       const answer = await client.ask<Hover | null>('textDocument/hover', uri, {
@@ -153,7 +153,7 @@ spec:
     assert.equal(await client.request('regionwise/explain', { code: 'no/such-rule' }), null);
   });
 
-  it('makes the report of a document, that leads back into it', async () => {
+  it('makes a report that links back to the document', async () => {
     const uri = client.open(slip);
     const { title, html, files } = await client.request<ReportAnswer>('regionwise/report', { uri });
     assert.equal(title, 'Regionwise report · topology.yaml');
@@ -164,7 +164,7 @@ spec:
     assert.equal(await client.request('regionwise/report', { uri: other }), null);
   });
 
-  it('lists what can fail, and plays one of them', async () => {
+  it('lists the parts that can fail, and simulates one of them', async () => {
     const uri = client.open(healthy);
     const { domains } = await client.request<DomainsAnswer>('regionwise/domains', { uri });
     assert.deepEqual(domains[0], { path: 'zone=z1', level: 'zone', detail: '2 TiKV' });

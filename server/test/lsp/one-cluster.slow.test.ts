@@ -97,7 +97,7 @@ describe('language server: one cluster in several files', () => {
 
   const fewStores = 'replicas/more-than-stores';
 
-  it('follows the files of its folder as they are edited, appear and go', async () => {
+  it('follows the files of its folder as they are edited, created and deleted', async () => {
     files.set(at('pd.yaml'), base);
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 2, '1Ti'));
     const has = (lines: readonly string[]) => lines.some((one) => one.includes(fewStores));
@@ -115,7 +115,7 @@ describe('language server: one cluster in several files', () => {
     await shown(uri, has);
   });
 
-  it('is what the open documents say, not their files', async () => {
+  it('uses the text of open documents, not the saved files', async () => {
     files.set(at('pd.yaml'), base);
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 2, '1Ti'));
     await shown(uri, (lines) => lines.some((one) => one.includes(fewStores)));
@@ -126,7 +126,7 @@ describe('language server: one cluster in several files', () => {
     client.close(other);
   });
 
-  it('is not what another cluster of the folder is, nor a file that is none of ours', async () => {
+  it('excludes other clusters of the folder, and unrelated files', async () => {
     files.set(at('pd.yaml'), base.replaceAll('orders', 'carts'));
     files.set(at('chart.yaml'), 'server: yes\n');
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
@@ -135,7 +135,7 @@ describe('language server: one cluster in several files', () => {
     assert.doesNotMatch(html, /carts/);
   });
 
-  it('shows in each file the instances that this one describes', async () => {
+  it('shows in each file the instances that the file describes', async () => {
     files.set(at('pd.yaml'), base);
     const uri = client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
     await titles(uri);

@@ -26,7 +26,7 @@ describe('language server: a plan for a topology', () => {
       ({ command }) => command?.command === 'regionwise.sizeCluster',
     );
 
-  it('is created by an action on a section, which never writes over a file', async () => {
+  it('is created by an action on a section, which never overwrites a file', async () => {
     const uri = client.openAt('file:///a%20b/topology.yaml', healthy);
     const [action, ...more] = creating(await client.actionsAt(uri, 'tikv_servers'));
     assert.deepEqual(more, []);
@@ -111,7 +111,7 @@ describe('language server: a plan for a topology', () => {
     assert.deepEqual(await offered(uri), []);
   });
 
-  it('is not written where a file has its name and holds something else', async () => {
+  it('is not written if a file of that name has other content', async () => {
     files.set('file:///taken/topology.plan.yaml', 'no plan');
     const uri = client.openAt('file:///taken/topology.yaml', healthy);
     assert.deepEqual(await client.request('regionwise/planQuestions', { uri }), {

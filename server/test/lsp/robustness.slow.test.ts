@@ -67,7 +67,7 @@ describe('language server: robustness', () => {
     });
   }
 
-  it('bears edits and questions for what is not open', async () => {
+  it('tolerates edits and requests for documents that are not open', async () => {
     const textDocument = { uri: 'file:///nowhere.yaml', version: 3 };
     void client.connection.sendNotification('textDocument/didChange', { textDocument, contentChanges: [] });
     void client.connection.sendNotification('textDocument/didClose', { textDocument });
@@ -95,7 +95,7 @@ describe('language server: an editor out of order', () => {
       ({ code }: { code: number }) => code,
     );
 
-  it('gets the errors of the protocol before initialize, for a second one, and behind shutdown', async () => {
+  it('gets the protocol’s errors before initialize, for a second initialize, and after shutdown', async () => {
     const client = LanguageClient.spawn();
     void client.connection.sendNotification('textDocument/didOpen', {});
     for (const method of ['textDocument/hover', 'no/such', 'shutdown'])
@@ -142,12 +142,12 @@ describe('language server: an editor out of order', () => {
 });
 
 describe('language server: its end', () => {
-  it('is in order after shutdown and exit', async () => {
+  it('is clean after shutdown and exit', async () => {
     const client = await LanguageClient.ready();
     assert.equal(await client.stop(), 0);
   });
 
-  it('is a fault when exit comes without shutdown', async () => {
+  it('is an error if exit comes without shutdown', async () => {
     const client = await LanguageClient.ready();
     void client.connection.sendNotification('exit');
     assert.equal(await client.exit, 1);

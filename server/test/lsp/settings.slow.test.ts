@@ -3,7 +3,7 @@ import type { RegistrationParams } from 'vscode-languageserver';
 import { LanguageClient } from './language-client';
 
 describe('language server: settings', () => {
-  it('are asked to be told of when they change, of a client that tells only who asks', async () => {
+  it('register for change notifications if the client needs that', async () => {
     const workspace = { configuration: true, didChangeConfiguration: { dynamicRegistration: true } };
     const client = LanguageClient.spawn({ capabilities: { workspace } });
     const asked = new Promise<RegistrationParams>((resolve) => {

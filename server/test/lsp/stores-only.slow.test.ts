@@ -80,7 +80,7 @@ describe('language server: a file without PD', () => {
     });
   }
 
-  it('is not the base of a scale-out file where the folder has a whole topology', async () => {
+  it('is not the base of a scale-out file if the folder has a whole topology', async () => {
     client.openAt('file:///both/topology.yaml', healthy);
     client.openAt('file:///both/example.yaml', stores.replaceAll('10.1.', '10.2.'));
     const more = 'tikv_servers: [{ host: 10.1.1.13, config: { server.labels: { zone: z1, host: h7 } } }]\n';

@@ -6,7 +6,7 @@ describe('the chips and the buttons of a report', () => {
   const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
   const plan = 'workload: { data: 500 GB, qps: 5k }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
 
-  it('begin with what the verdict lacks, and fold what is more than three', () => {
+  it('begin with the facts that the verdict lacks, and fold all but the first three', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),

@@ -51,7 +51,7 @@ describe('the report page', () => {
     assert.ok(tagsOf(page).length > 100);
   });
 
-  it('has no inline style, no handler, no address outside', () => {
+  it('has no inline style, no event handler and no external address', () => {
     for (const tag of tagsOf(page)) {
       assert.doesNotMatch(tag, /\sstyle=/);
       assert.doesNotMatch(tag, /\son[a-z]+=/);
@@ -114,7 +114,7 @@ describe('the report page', () => {
     assert.match(header(reportPage(reportData(healthy, { plan: 'version: v8.1.0\n' }))), / v8\.1\.0$/);
   });
 
-  it('opens on the tab that is asked for, else on a simulation, the only cluster or the list', () => {
+  it('opens on the requested tab, or else on a simulation, the only cluster or the list', () => {
     const idle = data.clusters.map((cluster) => ({ ...cluster, simulations: [] }));
     for (const [clusters, tab, wanted] of [
       [idle, undefined, 'cluster-1-overview'],
@@ -154,13 +154,13 @@ describe('the report page', () => {
     assert.match(page, /<span class="unit">64 GB<\/span>/);
   });
 
-  it('is Chinese where it is asked to be', () => {
+  it('is in Chinese on request', () => {
     const chinese = reportPage(reportData(healthy, { language: 'zh-cn' }));
     assert.match(chinese, /<html lang="zh-Hans">/);
     for (const text of ['概览', '故障范围', '集群拓扑', '模拟']) assert.ok(chinese.includes(text), text);
   });
 
-  it('leads to the source: marks for an editor, addresses for a browser', () => {
+  it('links to the source, with markers for an editor and URLs for a browser', () => {
     assert.match(page, /<button type="button" class="link" data-path="demo\/topology.yaml" data-line="0"/);
     const browser = reportPage(data, { hrefOf: (path) => `./${path}` });
     assert.match(
@@ -171,7 +171,7 @@ describe('the report page', () => {
     assert.match(nowhere, /<code>demo\/topology\.yaml<\/code>/);
   });
 
-  it('shows what files say and never runs it', () => {
+  it('shows the text of files and never executes it', () => {
     const evil = (zone: number) => `z${zone}</title><script>alert("1")</script>'"&{{nonce}}\u0000`;
     const data = reportData(topologyText(3, 3, evil));
     const hurt: ReportData = {
@@ -196,7 +196,7 @@ describe('the report page', () => {
     }
   });
 
-  it('says what it has no survival of', () => {
+  it('says that a part of a cluster has no survival result', () => {
     const part = {
       ...data,
       clusters: data.clusters.map(({ overall: _, ...cluster }) => ({ ...cluster, survive: undefined })),

@@ -49,7 +49,7 @@ describe('the drawing', () => {
     });
   }
 
-  it('fills a square in steps, and shows a little data as some', () => {
+  it('fills a square in steps, and never draws a little data as empty', () => {
     assert.deepEqual([0, 0.001, 0.5, 1, 4].map(fillStep), [0, 1, 10, 20, 20]);
   });
 });
@@ -123,7 +123,7 @@ describe('the timeline', () => {
     assert.ok(stops.length > 100 && stops.length < 210, String(stops.length));
   });
 
-  it('shows no fill where the data is assumed', () => {
+  it('shows no fill if the data is assumed', () => {
     const { result, instances } = run(hardware);
     assert.match(momentAt(0, result, [], instances, 'en').fills, /^-+$/);
   });

@@ -23,7 +23,7 @@ describe('the pictures of writes', () => {
     });
   }
 
-  it('show a hot minute of a whole day, also among 40 stores', () => {
+  it('show one hot minute in a whole day, also among 40 stores', () => {
     const leads = (hot: number) => Array.from({ length: 40 }, (_, at) => (at === hot ? 0.61 : 0.01));
     const few = writtenResult([
       { leads: leads(-1) },
@@ -45,7 +45,7 @@ describe('the pictures of writes', () => {
     );
   });
 
-  it('name the rates and the stores, and are left out where nothing is written', () => {
+  it('name the rates and the stores, and are omitted if nothing is written', () => {
     const result = writtenResult([{ offered: 8e7, leads: [1, 0, 0, 0] }, { tMs: hourMs }]);
     const text = textOf(writeCharts(result, stopsOf([result]), 'en')?.text ?? '');
     assert.match(

@@ -14,7 +14,7 @@ describe('a merge patch', () => {
   for (const [target, patch, result] of rows)
     it(JSON.stringify([target, patch]), () => assert.deepEqual(mergePatch(target, patch), result));
 
-  it('is taken back by its inverse', () => {
+  it('is undone by its inverse patch', () => {
     const tree = (leaf: fc.Arbitrary<Json>, depth: number): fc.Arbitrary<Json> =>
       fc.dictionary(
         fc.constantFrom('a', 'b', 'constructor'),

@@ -49,7 +49,7 @@ describe('commands for a TidbCluster that joins from another namespace', () => {
       }
     });
 
-  it('are not made where a Pod gets a namesake', () => {
+  it('are refused if two Pods would have the same name', () => {
     const [fewer, more] = [joined('shop', stores), joined('shop', `${stores}, tidb: { replicas: 1 }`)];
     assert.throws(() => runbookOf(fewer, more), /Pod shop-tidb-0 in only one/);
     assert.throws(() => runbookOf(more, fewer), /Pod shop-tidb-0 in only one/);

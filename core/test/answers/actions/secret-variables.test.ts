@@ -62,7 +62,7 @@ describe('the variables of secrets', () => {
     });
   });
 
-  it('of a rollback are those of its step, unless the step does not have the value', () => {
+  it('are reused by the rollback, which adds a variable for an old value that the step lacks', () => {
     const step = new SecretVariables();
     step.json('db', { key: { token: 'new' }, previous: { token: 'old' } });
     const rollback = new SecretVariables(step.secrets);

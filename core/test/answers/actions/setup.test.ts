@@ -13,11 +13,11 @@ describe('the setup of several steps', () => {
     return [setup, ...commands].map((lines) => heads(rendered<Words[]>(lines, 'en')).join('; '));
   };
 
-  it('defines once what all share', () => {
+  it('defines the shared variables and functions once', () => {
     assert.deepEqual(shared({}), ['VERSION=v8.5.0; PD=10.0.0.1:2379; pd()', 'pd store', 'pd store']);
   });
 
-  it('names the PD in each step where it changes on the way', () => {
+  it('sets the PD address in each step if the address changes during the plan', () => {
     assert.deepEqual(shared({ pdAddress: '10.0.0.2:2379' }), [
       'VERSION=v8.5.0; pd()',
       'PD=10.0.0.1:2379; pd store',
@@ -25,11 +25,11 @@ describe('the setup of several steps', () => {
     ]);
   });
 
-  it('defines pd in each step where TLS goes on', () => {
+  it('redefines the function pd in each step if the plan turns TLS on', () => {
     assert.deepEqual(shared({ hasTls: true }).slice(1), ['pd(); pd store', 'pd(); pd store']);
   });
 
-  it('takes the name of a component for no call', () => {
+  it('does not mistake the component name pd for a call of the function pd', () => {
     const commands = ['tiup cluster reload shop -R pd --force', "cat > a <<'EOF'\npd x\nEOF"];
     assert.deepEqual(setupLines({ commands, access }), []);
   });

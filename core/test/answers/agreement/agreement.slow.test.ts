@@ -5,7 +5,7 @@ import { questions } from './drawn';
 import { contradiction } from './stories';
 
 describe('one cluster, one story', () => {
-  it('simulate at its end, survive and why agree on what is unavailable and whether copies come back', () => {
+  it('simulate, survive and why agree on what is unavailable and on whether copies are repaired', () => {
     fc.assert(
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.

@@ -112,12 +112,12 @@ describe('the limits under load', () => {
       assert.equal(writing(designed(loads[name], machine).files[0] ?? []).writes?.limit, null);
     });
 
-  it('design proposes nothing where no machine lifts the limit, and says why', () => {
+  it('design proposes nothing if no machine removes the limit, and says why', () => {
     assert.match(designed(loads['a hot table']).summary, /^No design.*events.*AUTO_RANDOM/);
     assert.match(designed(loads['too many timestamps']).summary, /^No design.*200 % of the timestamps/);
   });
 
-  it('design names the speed of unknown disks, and warns of tiny machines', () => {
+  it('design names the speed that unknown disks need, and warns of tiny machines', () => {
     const { outcome, notes } = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
     assert.equal(conditionOf(outcome, 'disk-speed')?.status, 'unknown');
     assert.match(notes.join(), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);
@@ -125,7 +125,7 @@ describe('the limits under load', () => {
     assert.equal(conditionOf(tiny.outcome, 'least-machines')?.status, 'warning');
   });
 
-  it('names the cure that fits the key, and asks where the kind of the writes decides', () => {
+  it('names the remedy for the type of key, and asks for the kind of writes if that decides', () => {
     const headline = (key: string) =>
       resultOf(size(filesOf({ ...loads['a hot table'], key }))).outcome.headline;
     assert.match(headline(rising), /events.*AUTO_RANDOM/);
@@ -138,7 +138,7 @@ describe('the limits under load', () => {
     assert.deepEqual(open?.rests, ['formulas.insert_share']);
   });
 
-  it('names a life time of old versions that fills the disks, and a profile that is not simulated', () => {
+  it('reports a GC life time that fills the disks, and a profile that is not simulated', () => {
     const text =
       'topology: topology.yaml\nwrites: plan\nuntil: 10d\nevents:\n  - { at: 0s, do: set, config: { tidb_gc_life_time: 168h } }\n';
     const files = filesOf({ qps: 8000, row: '5 kB', rest: 'profile: textbook' });

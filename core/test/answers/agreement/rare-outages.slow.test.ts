@@ -80,7 +80,7 @@ describe('an outage that is too rare for the sample', () => {
     });
   }
 
-  it('is what why says PD cannot repair', () => {
+  it('is reported by why as something that PD cannot repair', () => {
     const headlineOf = (fail: string) => {
       const answer = why(equal, { fail });
       return answer.ok ? answer.result.outcome.headline : answer.problem;
@@ -89,7 +89,7 @@ describe('an outage that is too rare for the sample', () => {
     assert.doesNotMatch(headlineOf('host=a1,host=a2'), /no quorum/);
   });
 
-  it('is what an unsafe recovery restores', () => {
+  it('is repaired by an unsafe recovery', () => {
     const { end, recovery } = run([
       ...fail('0 s', 'a1', 'b1'),
       "at: 5 min, do: recover, store: 'host=a1,host=b1'",

@@ -271,7 +271,7 @@ function measuredAnew(today: Realistic, changed: State): InputFile[] {
 }
 
 describe('a tick for a change', () => {
-  it('means that no condition of size or survive is worse at its end', () => {
+  it('means that the change makes no condition of size or survive worse', () => {
     const conditionsOf = (files: readonly InputFile[]) =>
       Object.entries({
         size: resultOf(size(files, { ...options, horizon: 0 })),

@@ -120,7 +120,7 @@ describe('the order of a change', () => {
       );
     });
 
-  it('names what no order avoids as a risk, with its duration', () => {
+  it('reports a problem that no order avoids as a risk, with its duration', () => {
     const wanted = withNewPd(base.replace('10.0.2.1', '10.0.2.5'));
     const files = { today: inputFiles(zoneObjective(base)), wanted: inputFiles(wanted) };
     const answer = change(files, { language: 'en' });

@@ -35,7 +35,7 @@ describe('the plan of a change', () => {
     ['another cluster', today, today.replaceAll('10.0.', '10.9.'), /^unusable: .*different clusters/],
     ['a broken old file', `${today}  - { host: [\n`, today, /^unusable: .*line \d+/],
   ] as const;
-  it('sets at the top what only the rollback needs', () => {
+  it('also sets the variables at the top that only the rollback needs', () => {
     const files = (text: string) => [{ path: 'topology.yaml', text }];
     const answer = change({ today: files(zoned(3, 3)), wanted: files(today) }, { language: 'en' });
     assert.match(answer.ok ? answer.result.setup.join() : '', /export CLUSTER=.*export VERSION=/);

@@ -179,10 +179,10 @@ table('a node that only a dump has', [
 ]);
 
 describe('a store that only a dump has', () => {
-  it('counts in the cluster after the change', () =>
+  it('is part of the cluster after the change', () =>
     assert.equal(runbookOf(running(extra), tuned()).sides.wanted.description.stores.length, 9));
 
-  it('is removed where the file is compared with the dumps alone', () => {
+  it('is removed if the file is compared with the dumps alone', () => {
     const files = { today: inputFiles(running(extra)), wanted: inputFiles(base), isFromDumps: true };
     const both = openBoth(files, { language: 'en' });
     assert.ok(both.ok);

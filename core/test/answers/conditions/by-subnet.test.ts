@@ -132,19 +132,19 @@ describe('zones by subnet', () => {
     });
   }
 
-  it('keep a failure that does not rest on them', () => {
+  it('do not soften a failure that does not depend on them', () => {
     const { outcome, verdict } = open([1, 2, 3]).simulate({ fail: 'zone=z1,zone=z2' });
     assert.deepEqual([outcome.status, verdict.ok], ['failed', false]);
   });
 
-  it('are not mentioned where no subnet suggests one', () => {
+  it('are not mentioned if no subnet suggests a zone', () => {
     const { outcome } = open([7, 7, 7], usualPlan, (zone) => `z${zone}-host`).simulate({
       fail: 'zone=z1,zone=z2',
     });
     assert.doesNotMatch(JSON.stringify(outcome), /Probably|subnet/);
   });
 
-  it('never let a machine be taken down beside a zone that is down', () => {
+  it('never allow taking a machine down while a zone is down', () => {
     const { described } = open([1, 2, 3]);
     const answers = toEnd(judgingTakeDowns(described, given(resolveFailure(described, 'zone=z2')), 'en'));
     // By its subnet, this PD is down already, so that stopping it would change nothing.
@@ -152,7 +152,7 @@ describe('zones by subnet', () => {
     assert.doesNotMatch(JSON.stringify([...answers.values()].map(({ answer }) => answer)), /Probably|Yes/);
   });
 
-  it('draw every role in its zone', () => {
+  it('place every role in its zone in the drawing', () => {
     const [region, ...unplaced] = topologyOf(open([1, 2, 3]).cluster, new Map()).children;
     const roles = region?.children
       .find(({ name }) => name === 'z2')
@@ -175,7 +175,7 @@ describe('zones by subnet', () => {
   for (const [name, { described }, count] of guesses)
     it(`place ${name}`, () => assert.equal(guessedMachines(described.nodes).length, count));
 
-  it('are confirmed beside what the plan has, with its comments', () => {
+  it('are added to the plan when confirmed, keeping its keys and comments', () => {
     const plan = 'hosts:\n  10.1.1.10: { cpu: 8 } # small\n  10.1.2.11:\n    labels: { region: r }\n';
     const text = open([1, 2, 3], plan).confirmed() ?? '';
     assert.match(text, /cpu: 8.*# small/);

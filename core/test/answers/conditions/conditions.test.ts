@@ -94,7 +94,7 @@ describe('the conditions of a verdict', () => {
     });
   }
 
-  it('warns in both commands where the disks have no room for the copies of a machine', () => {
+  it('warns in both commands if the disks have no room for the copies of a machine', () => {
     const files = filesOf({ ...usual, usedGb: 740 }, 'states of stores');
     for (const answer of [survive(files), simulate(files, { fail: 'machine=10.0.1.1' })]) {
       assert.ok(answer.ok);
@@ -102,7 +102,7 @@ describe('the conditions of a verdict', () => {
     }
   });
 
-  it('keeps in view that no TiDB was checked', () => {
+  it('says that no TiDB was checked', () => {
     const files = filesOf({ ...usual, tidb: [] });
     for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
       assert.ok(answer.ok);
@@ -126,7 +126,7 @@ describe('the conditions of a verdict', () => {
     });
   }
 
-  it('keeps an unchecked load in view', () => {
+  it('says that the load was not checked', () => {
     const answer = survive(filesOf(usual, 'load'));
     assert.ok(answer.ok);
     assert.match(answer.result.outcome.assumes ?? '', /the remaining TiDB and TiKV can carry the load/);

@@ -22,7 +22,7 @@ function isOtherwise(want: Want): boolean {
 }
 
 describe('what a Region wants', () => {
-  it('is given exactly where the patrol makes an operator', () => {
+  it('is granted exactly if PD’s patrol creates an operator', () => {
     fc.assert(
       fc.property(scenes, ({ stores, rules, region }) => {
         const seen = view(stores, rules);
@@ -35,7 +35,7 @@ describe('what a Region wants', () => {
     );
   });
 
-  it('is not given by PD while scheduling is halted', () => {
+  it('is not granted while scheduling is halted', () => {
     fc.assert(
       fc.property(scenes, ({ stores, rules, region }) => {
         const seen = view(stores, rules);
@@ -79,7 +79,7 @@ function withStore(seen: ClusterView, { stores: [first] }: Blocked, changes: Par
 
 describe('a Region after an operator', () => {
   // It need not come to an end: PD itself swaps for ever where a rule with an isolation level has no peer yet.
-  it('is another than before, and holds together', () => {
+  it('differs from the Region before, and stays consistent', () => {
     fc.assert(
       fc.property(scenes, ({ stores, rules, region }) => {
         const seen = view(stores, rules);

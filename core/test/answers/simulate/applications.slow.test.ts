@@ -121,7 +121,7 @@ describe('a store that answers nothing', () => {
     });
   }
 
-  it('goes on leading after a short pause', () => {
+  it('keeps its leaders after a short pause', () => {
     const { rtoMs } = simulated([`0 s, fail: "${store}", how: pause`, `2 s, heal: "${store}"`]);
     assert.equal(rtoMs?.max, 2000);
   });

@@ -35,7 +35,7 @@ describe('the fullest disk of a simulation', () => {
   const disks = ({ load }: ReturnType<typeof simulated>) =>
     load.filter(({ resource }) => resource === 'disk-space');
 
-  it('has its own entry and the figure, also where its store joins', () => {
+  it('gets its own entry and the peak figure, also if its store joins during the run', () => {
     const result = simulated(scaleOut, small);
     const [all, one] = disks(result);
     const joined = result.stores.at(-1);
@@ -45,11 +45,11 @@ describe('the fullest disk of a simulation', () => {
     assert.match(result.screen, /Peak load.*disk space \d+ %.*10\.0\.3\.4:20160, was 0/);
   });
 
-  it('has a note where another resource is busier', () => {
+  it('gets a note if another resource is busier', () => {
     assert.match(simulated(scaleOut, small, ', tikvCpu: 90 %').screen, /fullest disk is that of 10\.0\.3\.4/);
   });
 
-  it('has no entry where all disks are alike', () => {
+  it('gets no entry if all disks are equally full', () => {
     assert.deepEqual(
       disks(simulated(scaleOut)).map(({ scope }) => scope),
       ['tikv'],

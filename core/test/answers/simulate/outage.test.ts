@@ -96,13 +96,13 @@ describe('the answer to a failure describes its worst lasting state', () => {
       assert.equal(simulated(fail('store=b3:20160'), expect).outcome.headline, headline);
     });
 
-  it('shows no selector to people, and keeps it in the JSON', () => {
+  it('hides the selector in the text, and keeps it in the JSON', () => {
     const { result, next: _, ...summary } = simulated(fail('zone=z3/host=h3'), '', 'zh-cn');
     assert.doesNotMatch(JSON.stringify(summary), /(zone|host)=/);
     assert.deepEqual([result.events[0]?.subject, result.events[0]?.name], ['zone=z3/host=h3', 'h3']);
   });
 
-  it('has a figure for TiFlash where there is one', () => {
+  it('has a figure for TiFlash if the cluster has TiFlash', () => {
     const text = `${topology}tiflash_servers: [{ host: f1 }, { host: f2 }]\n`;
     const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
     assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['1 of 2 left', 'queries fail']);

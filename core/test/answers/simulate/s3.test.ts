@@ -160,7 +160,7 @@ describe('the loss of S3', () => {
     assert.deepEqual([failed, failedNames, tiflash], [['10.0.0.2:20160'], ['s3'], undefined]);
   });
 
-  it('is no node that survive can take as down', () => {
+  it('is not accepted by survive as a node that is down', () => {
     assert.match(JSON.stringify(survive(filesOf(), { ...options, down: ['s3'] })), /simulate --fail s3/);
   });
 });
@@ -199,7 +199,7 @@ describe('cold caches', () => {
     it(title, () => assert.equal(mid(played(events, shape).coldBytes, 1e9), coldGb));
   }
 
-  it('do not hold up queries once the last Compute Node is back', () => {
+  it('do not block queries once the last Compute Node is back', () => {
     const { backMs, coldBytes } = played([
       `at: 0 s, ${lose(1, 2, 3, 4)}`,
       'at: 1 h, heal: "tiflash=10.0.2.1:9000"',

@@ -20,7 +20,7 @@ events: [${events.map((event) => `{ at: ${event} }`)}]\nexpect: [${expect}]\n`,
 const fail = (host: string) => `fail: host=${host}, how: power`;
 
 describe('the two times of a recovery', () => {
-  it('have two names, and `downtime` is that of objectives.rto', () => {
+  it('have different names, and `downtime` is the time that objectives.rto limits', () => {
     const { expect, verdict } = simulated(
       [`0 s, ${fail('z1h2')}`],
       '{ rto: "< 25 s" }, { downtime: "< 25 s" }',

@@ -57,7 +57,7 @@ describe('simulate', () => {
     assert.equal(result.verdict.ok, true);
   });
 
-  it('plays 30 days, and refuses a minute more', () => {
+  it('simulates 30 days, and refuses one minute more', () => {
     const day = 24 * 60 * minute;
     const month = play(zoned(3, 3), 'host=z1h1', { untilMs: 30 * day });
     assert.equal(month.horizonMs, play(zoned(3, 3), 'host=z1h1').horizonMs);
@@ -91,7 +91,7 @@ describe('simulate', () => {
     });
   }
 
-  it('paces the repair by the store limits: 15 peers a minute and store', () => {
+  it('limits the repair to 15 peers a minute for each store', () => {
     const result = play(zoned(3, 3), 'host=z1h1', {}, 2 * tb);
     const { repair } = result;
     assert.ok(repair !== null && repair.endsMs !== null && repair.startsMs !== null);
@@ -109,7 +109,7 @@ describe('simulate', () => {
     );
   });
 
-  it('brings back the Regions that had no quorum when their stores return', () => {
+  it('restores the Regions without a quorum when their stores return', () => {
     const result = play(zoned(3, 3), 'zone=z1,zone=z2', { healsMs: 10 * minute });
     const last = result.unavailable.at(-1);
     assert.equal(result.unavailable[0]?.share, 1);
@@ -117,7 +117,7 @@ describe('simulate', () => {
     assert.ok(last !== undefined && last.tMs > 10 * minute && last.tMs < 10 * minute + 20_000);
   });
 
-  it('stops where the disks are full, and names the store and the time', () => {
+  it('stops the repair when the disks are full, and names the store and the time', () => {
     const text = zoned(3, 3, { 'replication.isolation-level': 'zone' });
     const result = play(text, 'host=z1h1', {}, 3.2 * tb);
     assert.ok(result.repair?.blockedBy.some(({ reason, regions }) => reason === 'low-space' && regions > 0));
@@ -126,7 +126,7 @@ describe('simulate', () => {
     assert.ok(filled.every(({ after, capacityBytes }) => after.usedBytes / capacityBytes < 0.81));
   });
 
-  it('puts copies where isolation is worse once the better stores are full, as PD does without isolation-level', () => {
+  it('uses less isolated stores once the better ones are full, as PD does without isolation-level', () => {
     const result = play(zoned(3, 3), 'host=z1h1', {}, 3 * tb);
     assert.deepEqual(result.repair?.blockedBy, []);
     const grown = result.stores
@@ -135,7 +135,7 @@ describe('simulate', () => {
     assert.equal(grown.length, 8);
   });
 
-  it('takes a fifth of the Regions along when two unlabelled stores share a machine', () => {
+  it('takes a fifth of the Regions offline when two unlabelled stores share a machine', () => {
     const stores = [1, 2, 3].flatMap((machine) => [20160, 20161].map((port) => ({ machine, port })));
     const text = `pd_servers:\n  - host: 10.0.0.9\ntidb_servers:\n  - host: 10.0.0.9\ntikv_servers:\n${stores
       .map(
@@ -147,7 +147,7 @@ describe('simulate', () => {
     assert.ok(Math.abs(share - 0.2) < 0.01, String(share));
   });
 
-  it('is not fooled by Regions that live on: without PD nothing serves', () => {
+  it('reports an outage without PD, even if all Regions keep their quorum', () => {
     const result = play(zoned(3, 3), 'pd=pd-10.0.1.1-2379,pd=pd-10.0.2.1-2379');
     assert.equal(result.verdict.ok, false);
     assert.match(result.verdict.sentence, /PD has no majority/);
@@ -177,7 +177,7 @@ describe('simulate', () => {
     });
   }
 
-  it('calls no disk low on space where the amount of data is only assumed, and says up to which fill that holds', () => {
+  it('does not report low space for an assumed amount of data, and says up to which fill the answer holds', () => {
     const plan = { path: 'topology.plan.yaml', text: 'hardware: { tikv: { disk: 1 TB } }\n' };
     const files = [{ path: 'topology.yaml', text: zoned(3, 2) }, plan];
     const answer = simulate(files, { fail: 'zone=z1', seed: 1, language: 'en' });
@@ -192,7 +192,7 @@ describe('simulate', () => {
     assert.equal(repair?.range?.endsMs.high, null);
   });
 
-  it('gives the same answer for the same seed, and other retries for another', () => {
+  it('gives the same answer for the same seed, and different retries for another seed', () => {
     assert.deepEqual(play(zoned(3, 2), 'zone=z1'), play(zoned(3, 2), 'zone=z1'));
     const other = play(zoned(3, 2), 'zone=z1', { seed: 2 });
     assert.notDeepEqual(play(zoned(3, 2), 'zone=z1').client.errors, other.client.errors);

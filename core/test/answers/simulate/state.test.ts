@@ -70,7 +70,7 @@ function played(dumps: Readonly<Record<string, string>>, fail = 'machine=10.0.0.
 }
 
 describe('a play that begins where dumps say', () => {
-  it('has peers, leaders and used bytes as they are', () => {
+  it('starts with the peers, leaders and used bytes of the dumps', () => {
     const result = played({
       'store.json': stores([{ used: '500GiB' }, {}, {}, { used: '1GiB' }]),
       'region.json': regions(thirty),
@@ -86,7 +86,7 @@ describe('a play that begins where dumps say', () => {
     );
   });
 
-  it('loses exactly the Regions that the dump has there', () => {
+  it('loses exactly the Regions that the dump has on the failed stores', () => {
     const rows = [...thirty, [1, 4, 2], [1, 4, 3]];
     const result = played(
       { 'store.json': stores([], rows), 'region.json': regions(rows) },
@@ -96,7 +96,7 @@ describe('a play that begins where dumps say', () => {
     assert.equal(result.unavailable.at(-1)?.share, 2 / 32);
   });
 
-  it('puts nothing on a store that is being removed, and none beside others’ files', () => {
+  it('puts no copy on a store that is being removed, or whose disk other files fill', () => {
     const removed = played({
       'store.json': stores([{}, {}, {}, { state: 'Offline' }]),
       'region.json': regions(thirty),
@@ -107,7 +107,7 @@ describe('a play that begins where dumps say', () => {
     assert.deepEqual(full.repair?.blockedBy, [{ reason: 'low-space', regions: 30 }]);
   });
 
-  it('takes a store that has failed already for failed', () => {
+  it('treats a store that is down in the dump as failed', () => {
     const result = played(
       { 'store.json': stores([{}, { state: 'Down' }]), 'region.json': regions(thirty) },
       'machine=10.0.0.1',
@@ -116,7 +116,7 @@ describe('a play that begins where dumps say', () => {
     assert.deepEqual([result.stores[1]?.before.state, result.stores[1]?.after.state], ['Down', 'Down']);
   });
 
-  it('without Regions counts them by the stores and spreads them', () => {
+  it('takes the Region counts from the stores if no Regions are dumped', () => {
     const result = played({ 'store.json': stores() });
     assert.deepEqual(
       result.stores.map(({ before }) => before.peers),
@@ -129,7 +129,7 @@ describe('a play that begins where dumps say', () => {
     assert.match(result.assumptions.join('\n'), /No dump of Regions was given/);
   });
 
-  it('keeps to the limits that PD has', () => {
+  it('obeys the limits in PD’s dump', () => {
     const config = (add: number) =>
       JSON.stringify({
         schedule: {
@@ -146,7 +146,7 @@ describe('a play that begins where dumps say', () => {
 });
 
 describe('a play with several things to repair', () => {
-  it('a store that is being scaled in gives its copies away, also where no Region is dumped', () => {
+  it('moves the copies off a store that is being scaled in, also if no Region is dumped', () => {
     const shown = [{}, { state: 'Offline' }, {}, {}];
     const { stores: after } = played({ 'store.json': stores(shown) }, 'machine=10.0.5.1');
     assert.deepEqual(
@@ -155,7 +155,7 @@ describe('a play with several things to repair', () => {
     );
   });
 
-  it('a rule without a store keeps no other from being served once limits allow it', () => {
+  it('repairs the other rules although one rule has no store', () => {
     const zones = ['a', 'b', 'b', 'c', 'd'];
     const tikv = zones.map(
       (zone, at) => `{ host: 10.0.0.${at + 1}, config: { server.labels: { zone: ${zone} } } }`,

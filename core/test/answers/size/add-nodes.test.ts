@@ -82,7 +82,7 @@ describe('addNodes', () => {
 });
 
 describe('addNodes on a running cluster', () => {
-  it('adds an order once, although the dump goes on asking for it', () => {
+  it('adds an order only once, although the dump still shows the shortage', () => {
     const files = ['topology.yaml', 'state/store.json'].map((path) => ({
       path,
       text: readFileSync(`samples/full-disk/${path}`, 'utf8'),

@@ -31,7 +31,7 @@ describe('what to measure next', () => {
 });
 
 describe('what to add, and when', () => {
-  it('keeps up with the need of every month, by orders that are at least three months apart', () => {
+  it('meets the need of every month, with orders at least three months apart', () => {
     const { additions, needs } = sized('workload: { data: 20 TB, growth: 200 %/year }');
     const orders = additions.filter(({ component }) => component === 'tikv');
     assert.deepEqual(

@@ -63,7 +63,7 @@ describe('the time of a backup, a restore and the first import', () => {
 });
 
 describe('backups', () => {
-  it('cost their bytes at the price of S3, in the total too', () => {
+  it('are charged at the price of S3, and are part of the total', () => {
     const more = 'backups: { snapshots: 5 }\nprices: { node: 0 USD/h, s3: 0.02 USD/GB/month }';
     const { figures } = sized({ more });
     const values = ['backup.storage', 'backup.cost', 'total.cost'].map(

@@ -36,7 +36,7 @@ describe('size of TiProxy, TiCDC and monitoring', () => {
       assert.deepEqual([need?.present, need?.count.mid, need?.because], expected);
     });
 
-  it('keeps the total where monitoring has no price, and names the machine that it leaves out', () => {
+  it('keeps the total if monitoring has no price, and names the machine that is left out', () => {
     const plan = 'workload: { data: 1 GB, qps: 100 }\nprices: { pd: 1 USD/h, tidb: 1 USD/h, tikv: 1 USD/h }';
     const { figures, needs, assumptions } = sized(`monitoring_servers: ${hosts(6, 1)}`, plan);
     assert.equal(Math.round(figures.find(({ name }) => name === 'total.cost')?.value ?? 0), 8 * 730);

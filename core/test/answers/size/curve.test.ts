@@ -39,7 +39,7 @@ describe('the curve of the limit that decides', () => {
     });
   }
 
-  it('passes its limit before the order, because the copies of a lost store stay in its zone', () => {
+  it('crosses its limit before the order, because the copies of a lost store stay in its zone', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
     assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from March 2027\.$/);
   });
@@ -53,13 +53,13 @@ describe('the curve of the limit that decides', () => {
       assert.match(sized(`data: ${data}`).curve?.sentence ?? '', sentence);
     });
 
-  it('has only today where nothing grows, and is absent for disks of an unknown size', () => {
+  it('has only today’s point without growth, and is absent for disks of unknown size', () => {
     assert.equal(sized('data: 4 TB, growth: 30 %/year', { disk: '' }).curve, null);
     assert.equal(sized('data: 1 TB').curve?.points.length, 1);
     assert.equal(sized('data: 1 TB, growth: 10 GB/day', { disk: '' }).curve, null);
   });
 
-  it('passes its limit no later than the first order, and never below a tick', () => {
+  it('crosses its limit no later than the first order, and never if the verdict is a tick', () => {
     const plans = fc.record({
       data: fc.integer({ min: 200, max: 2500 }),
       growth: fc.integer({ min: 5, max: 150 }),
@@ -85,7 +85,7 @@ describe('the curve of the limit that decides', () => {
     fc.assert(agrees, runs(25));
   });
 
-  it('gives a year of growth its headline', () => {
+  it('gives the headline of a simulated year of growth', () => {
     // PD and TiDB share these disks. With 8 GB a day, one is full before the year ends.
     const workload = 'data: 1 TB, growth: 7 GB/day, qps: 100';
     const scenario = {

@@ -16,7 +16,7 @@ describe('dates of a sizing', () => {
     it(`${months} months after ${today}: ${date}`, () => assert.equal(dateAfter(today, months), date));
   }
 
-  it('are in every limit and order', () => {
+  it('appear in every limit and order', () => {
     const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({
       path,
       text: readFileSync(`samples/three-zones/${path}`, 'utf8'),

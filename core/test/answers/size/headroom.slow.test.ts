@@ -44,7 +44,7 @@ ${drawn.isMeasured ? `observed: { storeUsed: ${storeUsed} B, qps: ${drawn.qps}, 
 }
 
 describe('what a cluster takes', () => {
-  it('needs no more nodes for its resource just below the limit, and more just above', () => {
+  it('needs no more nodes just below the limit of a resource, and more nodes just above it', () => {
     const property = fc.property(clusters, fc.constantFrom('data', 'qps' as const), (drawn, key) => {
       const limit = sized(drawn).headroom[key];
       assert.ok(limit !== null);

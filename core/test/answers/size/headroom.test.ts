@@ -34,7 +34,7 @@ describe('what an empty or idle cluster takes', () => {
     });
   }
 
-  it('is unknown where the CPUs were measured without queries', () => {
+  it('is unknown if the CPUs were measured without queries', () => {
     assert.equal(limitOf('qps', 'qps: 0', 'tidbCpu: 2 %, tikvCpu: 3 %'), null);
   });
 });

@@ -40,7 +40,7 @@ describe('hot data', () => {
       );
     });
 
-  it('of a quarter is cached four times as well by Compute Nodes as all data', () => {
+  it('is cached four times as well by Compute Nodes if it is a quarter of the data', () => {
     const node = (host: string, mode: string) =>
       serverAt(host, `config: { flash.disaggregated_mode: ${mode}, storage.remote.cache.capacity: ${1e11} }`);
     const text = exampleTopology({

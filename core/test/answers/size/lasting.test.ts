@@ -21,7 +21,7 @@ const hardware = 'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 const unsure = `workload: { data: { low: 3 TB, mid: 4 TB, high: 8 TB }, qps: 40k }\n${hardware}`;
 
 describe('how likely the nodes last', () => {
-  it('the safe count is the fewest that hold in 80 % of the futures', () => {
+  it('the safe count is the smallest that is enough in 80 % of the futures', () => {
     const [tikv, tidb] = sized(3, 2, unsure).needs;
     assert.ok(tikv && tidb && tikv.safeCount > tikv.count.mid && tidb.safeCount > tidb.count.mid);
     const holds = (stores: number, servers: number) => (sized(stores, servers, unsure).lasts ?? 0) >= 0.8;
@@ -29,7 +29,7 @@ describe('how likely the nodes last', () => {
     assert.deepEqual([holds(60, tidb.safeCount), holds(60, tidb.safeCount - 1)], [true, false]);
   });
 
-  it('warns below a half, unless nodes are ordered anyway', () => {
+  it('warns below 50 %, unless nodes are ordered anyway', () => {
     const [tikv = 0, tidb = 0] = sized(3, 2, unsure).needs.map(({ count }) => count.mid);
     const statusWith = (stores: number, servers: number) => {
       const { lasts, outcome } = sized(stores, servers, unsure);
@@ -51,7 +51,7 @@ describe('how likely the nodes last', () => {
     assert.equal(outcome.conditions.find(({ what }) => what === 'repair')?.status, 'ok');
   });
 
-  it('the table names both counts', () => {
+  it('the table shows both the needed and the safe count', () => {
     const result = sized(3, 2, unsure);
     const cell = sizeSummary(result, { language: 'en' }).table?.rows[0]?.[2];
     assert.equal(typeof cell === 'object' && cell.note, `${result.needs[0]?.safeCount} to be safe`);
@@ -59,7 +59,7 @@ describe('how likely the nodes last', () => {
 });
 
 describe('the bill of size', () => {
-  it('is for the nodes that are there, and says what those that are needed cost', () => {
+  it('prices the existing nodes, and also says what the needed nodes cost', () => {
     const result = sized(
       9,
       2,
@@ -80,7 +80,7 @@ describe('the bill of size', () => {
     assert.doesNotMatch(notes.map(({ text }) => text).join(), /USD/);
   });
 
-  it('is empty where a machine has no price', () => {
+  it('is empty if a machine has no price', () => {
     const { bill, costPerMonth } = sized(3, 2, `prices: { tikv: 1 USD/h }\n${hardware}`);
     assert.deepEqual([bill, costPerMonth], [[], null]);
   });

@@ -53,7 +53,7 @@ describe('memory in the verdict of size', () => {
     });
   }
 
-  it('comes before an order for redundancy only where a process is killed today', () => {
+  it('outranks an order for redundancy only if a process would be killed today', () => {
     const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
     assert.match(headline('60GB'), /^k1 needs/);
     assert.match(headline('50GB'), /^Add 1 TiDB/);
@@ -65,7 +65,7 @@ describe('memory in the verdict of size', () => {
     assert.equal(outcome.status, 'warning');
   });
 
-  it('lists a memory that no file gives, and derives each budget from its parts', () => {
+  it('lists memory of unknown size, and derives each budget from its parts', () => {
     const { outcome, budgets, figures } = sized('connections: 500', '28GB');
     assert.deepEqual(outcome.conditions.find(({ what }) => what === 'memory')?.rests, [
       'hardware.ticdc.memory',

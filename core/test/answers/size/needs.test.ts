@@ -75,7 +75,7 @@ describe('TiKV stores needed', () => {
     });
   }
 
-  it('grow month by month, and say from when on', () => {
+  it('grow month by month, and name the month of each increase', () => {
     const result = sized({ tikv: 5 }, `workload: { growth: 100 %/year }\n${used(0.4)}`, 24);
     const [tikv] = result.needs;
     // 2 TB now, on three stores of which none is rebuilt; 4 after a year, 8 after two.

@@ -49,7 +49,7 @@ formulas: { ${of.name}: ${of.formula} }
   );
 
 describe('sizing of what cannot be', () => {
-  it('leaves out what has no value, and never throws', () => {
+  it('gives only finite figures, and never throws', () => {
     fc.assert(
       fc.property(fc.constantFrom(...topologies), plans, (topology, plan) => {
         const files = [
@@ -70,7 +70,7 @@ describe('sizing of what cannot be', () => {
     );
   });
 
-  it('cuts a derivation that overrides blow up', () => {
+  it('truncates a derivation that overridden formulas make huge', () => {
     const chain = [
       'fill_limit',
       'usable_share',

@@ -74,7 +74,7 @@ describe('Regions', () => {
     });
   }
 
-  it('beyond anything that was published are said to be so', () => {
+  it('get a note if their number exceeds all published figures', () => {
     const result = sized(topology(3), 'workload: { data: 18 PiB }\n');
     assert.ok(result.assumptions.some((line) => /No published cluster has/.test(line)));
   });
@@ -118,7 +118,7 @@ describe('stores needed', () => {
     );
   });
 
-  it('come with bounds that hold the middle', () => {
+  it('have a low and a high bound around the middle value', () => {
     const result = sized(
       topology(6, 3),
       `workload: { data: { low: 1 TB, mid: 2 TB, high: 5 TB }, qps: 20000, growth: 20 %/year }\n${disk}`,
@@ -131,7 +131,7 @@ describe('stores needed', () => {
 });
 
 describe('what the disks take', () => {
-  it('is the disks over the replicas, below the fill at which PD stops', () => {
+  it('is the disk space below PD’s low-space line, divided by the replicas', () => {
     const result = sized(topology(9, 3), `${disk}${plainFormulas}`);
     assert.equal(value(result, 'storage.usable'), (9 * 2e12 * 0.8) / 3);
     assert.equal(value(result, 'storage.capacity', 'cluster'), 18e12);
@@ -145,7 +145,7 @@ describe('what the disks take', () => {
     assert.equal(Math.round(value(result, 'storage.usable') ?? 0), 0.8e12);
   });
 
-  it('is taken from limits of the file where there is no plan', () => {
+  it('is taken from the limits in the topology if there is no plan', () => {
     const text = topology(3).replaceAll(
       ' }\n',
       ', config: { raftstore.capacity: 1TiB }, resource_control: { memory_limit: 16G } }\n',
@@ -189,7 +189,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
   const plan = 'hosts: { 10.0.1.1: { cpu: 32, memory: 128 GiB, disk: 8 TB } }\n';
   const gib = 1024 ** 3;
 
-  it('each take 45 % of the whole, more than there is', () => {
+  it('each take 45 % of the machine’s memory, which adds up to more than it has', () => {
     const result = sized(text, plan);
     assert.equal(value(result, 'memory.blockCache', '10.0.1.1:20160'), Math.round(57.6 * gib));
     assert.equal(value(result, 'memory.blockCache', 'machine=10.0.1.1'), Math.round(230.4 * gib));
@@ -209,7 +209,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
 });
 
 describe('what was measured', () => {
-  it('beats what is modelled', () => {
+  it('overrides the model', () => {
     const plan = `workload: { data: 10 TB, qps: 100 }\nobserved: { regions: 41000, storeUsed: 610 GiB, ingest: 40 GB/day }\n${disk}`;
     const result = sized(topology(9), plan);
     assert.equal(value(result, 'regions.count'), 41_000);
@@ -218,7 +218,7 @@ describe('what was measured', () => {
     assert.equal(value(result, 'storage.perStore@textbook'), 2e12 * 3);
   });
 
-  it('holds Raft’s log and old versions already', () => {
+  it('already includes the Raft log and old versions', () => {
     const small = 'hardware: { tikv: { disk: 100 GB } }\n';
     const fitting = ([used, more]: readonly [number, string]) => {
       const plan = `observed: { storeUsed: ${used} GB, ingest: 1 TB/day${more} }\n${small}`;
@@ -231,7 +231,7 @@ describe('what was measured', () => {
     }
   });
 
-  it('stands for the data where that is not given', () => {
+  it('gives the amount of data if the plan does not', () => {
     const plan = 'observed: { regions: 41000 }\n';
     assert.equal(value(sized(topology(9), plan), 'storage.logical'), 41_000 * 256 * 1024 ** 2);
   });
@@ -249,7 +249,7 @@ describe('TiFlash', () => {
     assert.equal(count?.children.find(({ name }) => name === 'tiflash_storage')?.mid, 682e9);
   });
 
-  it('is counted as it stands where no table is named', () => {
+  it('keeps its node count if the plan names no table', () => {
     const result = sized(text, 'workload: { data: 1 TB }\n');
     assert.equal(value(result, 'tiflash.count'), 2);
     assert.ok(result.assumptions.some((line) => /which tables have TiFlash replicas/.test(line)));
@@ -257,7 +257,7 @@ describe('TiFlash', () => {
 });
 
 describe('queries', () => {
-  it('need servers for the failure that is to be survived', () => {
+  it('need enough servers after the failure that must be survived', () => {
     const plan = (survive: string) =>
       `workload: { qps: 100000, reads: 100 % }\nobjectives: { survive: ${survive} }\nprofile: textbook\n`;
     const text = topology(6, 3);
@@ -297,7 +297,7 @@ describe('growth', () => {
     });
   }
 
-  it('that has happened already is said so', () => {
+  it('reports a limit that has been reached already', () => {
     const result = sized(
       topology(3),
       `workload: { data: 5 TB, growth: 1 %/year }\n${disk.replace('2 TB', '1 TB')}`,
@@ -307,5 +307,5 @@ describe('growth', () => {
     assert.match(result.bottleneck?.sentence ?? '', /is already over its limit/);
   });
 
-  it('is silent where nothing grows', () => assert.deepEqual(at('0 %/year').growth, []));
+  it('reports nothing if the plan has no growth', () => assert.deepEqual(at('0 %/year').growth, []));
 });

@@ -98,7 +98,7 @@ describe('an analytic query that cannot be sized', () => {
       assert.match(findings.find(({ severity }) => severity === 'error')?.message ?? '', expected);
     });
 
-  it('says how much longer a deadline must be that no count meets', () => {
+  it('says how much longer the deadline must be if no node count meets it', () => {
     const answer = size(filesOf(true, 'analytics: [{ cpuTime: 1000 h, within: 1 s }]'), options);
     assert.match(answer.ok ? '' : render(answer.problem, 'en'), /`within` must be 11\.3 times as long/);
   });

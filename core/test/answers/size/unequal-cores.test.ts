@@ -15,7 +15,7 @@ function described(files: readonly InputFile[]) {
 }
 
 describe('an order for stores with unequal cores', () => {
-  it('is enough, although it changes the cores of the middle store', () => {
+  it('is enough, although it changes the cores of the median store', () => {
     const tables = '[{ name: hot, rows: 3994e6, row: 1 kB }, { name: cold, rows: 104e6, row: 1 kB }]';
     const files = filesOf(
       {

@@ -52,7 +52,7 @@ describe('the worked example', () => {
     });
   }
 
-  it('tells how each figure came about', () => {
+  it('shows how each figure is derived', () => {
     const derivation = figure('storage.perStoreWithHeadroom')?.derivation;
     assert.ok(derivation !== undefined);
     assert.deepEqual(derivationLines(derivation, 'en'), [
@@ -69,14 +69,14 @@ describe('the worked example', () => {
     ]);
   });
 
-  it('says that the text’s own total is a slip, in both languages', () => {
+  it('says in both languages that the total in the source text is wrong', () => {
     assert.ok(
       result.assumptions.some((line) => /66 cores and 312 GB.*mistake.*108 cores and 336 GB/.test(line)),
     );
     assert.ok(sized('zh-cn').assumptions.some((line) => /66 核、312 GB.*108 核、336 GB/.test(line)));
   });
 
-  it('prints the other profile too, under names of its own', () => {
+  it('also prints the other profile, under separate names', () => {
     assert.equal(result.profile, 'textbook');
     assert.ok((figure('storage.provisioned@physical')?.value ?? 0) < 1500 * gb, 'compression counts there');
     assert.equal(figure('storage.provisioned@textbook'), undefined);

@@ -105,7 +105,7 @@ describe('equivalent failures', () => {
     );
   });
 
-  it('are counted without looking at each pair as they are one by one', () => {
+  it('have the same counts as an enumeration of all pairs', () => {
     fc.assert(
       fc.property(drawn, (cluster) => {
         const model = survivalModels(describedBy(topology(cluster))).main;
@@ -130,7 +130,7 @@ describe('equivalent failures', () => {
     );
   });
 
-  it('are few where a cluster is regular: pairs of one zone, and of two', () => {
+  it('form few classes in a regular cluster: pairs within one zone, and pairs across two', () => {
     const stores = Array.from({ length: 30 }, (_, i) => ({ zone: 'abc'[i % 3] ?? '', machine: i + 1 }));
     const text = [
       'server_configs:',

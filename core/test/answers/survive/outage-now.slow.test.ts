@@ -186,7 +186,7 @@ describe('an outage that is there already', () => {
     assert.match(next[1]?.commands[0] ?? '', /remove-failed-stores 1,3/);
   });
 
-  it('does not believe the leader in the record of a Region without a quorum', () => {
+  it('ignores the leader in the record of a Region without a quorum', () => {
     const leaders = (region: string) =>
       resultOf(why([topology, ...dumpsOf(twoDown)], { region })).region?.peers.filter(
         ({ isLeader }) => isLeader,
@@ -194,19 +194,19 @@ describe('an outage that is there already', () => {
     assert.deepEqual([leaders('100'), leaders('107')], [0, 1]);
   });
 
-  it('counts a supposed failure together with the stores that are down', () => {
+  it('counts a hypothetical failure together with the stores that are down', () => {
     const files = [topology, ...dumpsOf({ stores: { 1: 'Disconnected' } })];
     const { now, verdict } = resultOf(why(files, { region: '100', fail: 'store=10.0.2.1:20160' }));
     assert.equal(now, undefined);
     assert.match(verdict.sentence, /without a quorum/);
   });
 
-  it('takes a part of the Regions as proof, and the share from the placement', () => {
+  it('detects the outage from a partial dump, and takes the share from the placement', () => {
     const { now } = resultOf(survive([topology, ...dumpsOf({ ...twoDown, dumped: 'first' })]));
     assert.deepEqual([now?.basis, now?.unavailable], ['expected', 0.25]);
   });
 
-  it('only warns where labels that were not seen could prevent it', () => {
+  it('only warns if unknown labels could prevent the outage', () => {
     const stores = [1, 2, 3, 4, 5].map(
       (n) => `  - host: 10.0.0.${n}${n < 3 ? ' # regionwise: state=Down' : ''}\n`,
     );

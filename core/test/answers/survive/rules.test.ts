@@ -42,7 +42,7 @@ const within = (key: string, ...values: readonly string[]) => ({
 const rounded = (share: number) => Math.round(share * 100);
 
 describe('survive: data under placement rules', () => {
-  it('two copies in z1 and one in z2: z1 takes all, z3 nothing', () => {
+  it('with two copies in z1 and one in z2, losing z1 stops all Regions and losing z3 none', () => {
     const result = survives(zones, {
       'rules.json': rules({ count: 2, ...within('zone', 'z1') }, { count: 1, ...within('zone', 'z2') }),
     });
@@ -63,7 +63,7 @@ for the others.',
     );
   });
 
-  it('rules that may use the same stores take them from one another', () => {
+  it('rules that may use the same stores compete for them', () => {
     const host = (...list: readonly Readonly<Record<string, unknown>>[]) => {
       const result = survives(zones, { 'rules.json': rules(...list) });
       const { unavailable, range, heals, healing } = failure(result, 'zone=z1/host=h1');
@@ -86,7 +86,7 @@ for the others.',
     assert.deepEqual(host({ count: 4 }, { count: 2, ...within('zone', 'z2') }), [0, 0, false, none(5, 6)]);
   });
 
-  it('a learner neither votes nor is missed, and brings nothing back', () => {
+  it('a learner does not count for the quorum, and its loss degrades nothing', () => {
     const result = survives(zones, {
       'rules.json': rules(
         { count: 3, ...within('zone', 'z1', 'z2') },
@@ -115,7 +115,7 @@ for the others.',
     assert.deepEqual([pair.unavailable, rounded(pair.lost)], [1, 33]);
   });
 
-  it('stores that a rule leaves out are not missed, and those of disk=ssd bear all', () => {
+  it('stores that a rule excludes do not matter, and the stores with disk=ssd hold all copies', () => {
     const disks = ['ssd', 'ssd', 'ssd', 'ssd', 'hdd', 'hdd'];
     const result = survives(
       topology({ pd, tidb, stores: disks.map((disk, at) => `10.0.0.${at + 1} disk=${disk}`) }),
@@ -127,7 +127,7 @@ for the others.',
     ]);
   });
 
-  it('rules that share stores are counted over a sample: balance keeps followers out of the zone of the leaders', () => {
+  it('rules that share stores are counted over a sample, in which balancing keeps followers out of the leaders’ zone', () => {
     const result = survives(zones, {
       'rules.json': rules(
         { role: 'leader', count: 1, ...within('zone', 'z1') },
@@ -141,7 +141,7 @@ for the others.',
     assert.ok((hosts.spread ?? 0) > 0 && (hosts.spread ?? 1) < 0.011);
   });
 
-  it('policies are answered apart, and one that no store satisfies is said to be refused', () => {
+  it('each policy gets its own answer, and a policy that no store satisfies is reported as refused', () => {
     const result = survives(zones, {
       'policies.sql': `
         CREATE PLACEMENT POLICY near CONSTRAINTS="[+zone=z1]" FOLLOWERS=1;
@@ -165,7 +165,7 @@ for the others.',
 describe('survive: a rule that no store satisfies', () => {
   const learner = rules({ role: 'learner', count: 1, id: 'reports', ...within('zone', 'z9') });
 
-  it('is left out of the answer, and said', () => {
+  it('is left out of the answer, with a note', () => {
     const [plain, result] = [survives(zones), survives(zones, { 'rules.json': learner })];
     assert.equal(
       result.verdict,
@@ -177,7 +177,7 @@ describe('survive: a rule that no store satisfies', () => {
 });
 
 describe('survive: a file of rules with errors', () => {
-  it('is named, with the line of the first', () => {
+  it('is named, with the line of its first error', () => {
     const result = survives(zones, { 'rules.json': rules({ role: 'boss', count: 2 }) });
     assert.match(result.warnings?.[0] ?? '', /^rules\.json has an error on line 1,/);
   });
@@ -186,7 +186,7 @@ describe('survive: a file of rules with errors', () => {
 describe('survive: stores that are not alike', () => {
   const plain = [1, 2, 3, 4, 5, 6].map((at) => `10.0.0.${at}`);
 
-  it('a large disk holds more, so that two of them take more along', () => {
+  it('a large disk holds more copies, so losing two of them takes more Regions offline', () => {
     const disk = (host: string, size: string) => `  ${host}: {disks: [{path: /data, size: ${size}}]}`;
     const hosts = plain.map((host, at) => disk(host, at < 3 ? '500 GiB' : '1500 GiB'));
     const result = survives(topology({ pd, tidb, stores: plain }), {
@@ -198,7 +198,7 @@ describe('survive: stores that are not alike', () => {
     assert.ok(result.assumptions.some((line) => line.startsWith('It is not known how full the disks are')));
   });
 
-  it('is answered in steps, and the same again', () => {
+  it('is computed in steps, and gives the same answer each time', () => {
     const cluster = describedBy(
       topology({
         pd,
@@ -215,7 +215,7 @@ describe('survive: stores that are not alike', () => {
     assert.ok(one?.levels.every(({ failures }) => failures.every(({ spread }) => spread !== undefined)));
   });
 
-  it('a store that PD cannot tell from all zones gets no copy while the zones have room', () => {
+  it('a store without a zone label gets no copy while the zones have room', () => {
     const stores = [1, 1, 2, 2, 3, 3].map((zone, at) => `10.0.0.${at + 1} zone=z${zone} host=h${at + 1}`);
     const result = survives(
       topology({
@@ -228,7 +228,7 @@ describe('survive: stores that are not alike', () => {
     assert.equal(rounded(failure(result, 'zone=z1/host=h1', 'zone=z2/host=h3').unavailable), 25);
   });
 
-  it('PD makes copies anew once it gives the store up and TiKV has reported the peer', () => {
+  it('PD starts the repair once the store is Down and TiKV has reported the peer as down', () => {
     const from = (pdTime: string, tikvTime: string) => {
       const tikv = `  tikv:\n    raftstore.max-peer-down-duration: ${tikvTime}\n`;
       const text = zones.replace('down-time: 30m\n', `down-time: ${pdTime}\n${tikv}`);

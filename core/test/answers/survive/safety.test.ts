@@ -53,7 +53,7 @@ describe('survive: is it safe now?', () => {
     );
   });
 
-  it('names the choices for what the cluster does not have', () => {
+  it('lists the valid choices for a name that the cluster does not have', () => {
     const problems = [{ require: 'rack' }, { down: ['zone=z9'] }].map((asked) => {
       const answer = survive(threeZones(''), { language, ...asked });
       return answer.ok ? '' : render(answer.problem, language);

@@ -11,7 +11,7 @@ const zoneAndHost = { 'replication.location-labels': '[zone, host]' };
 const six = [1, 1, 2, 2, 3, 3];
 
 describe('survive: what the issue of two stores on each of three machines is about', () => {
-  it('without labels a machine takes C(4,1)/C(6,3) of the Regions along', () => {
+  it('without labels, losing a machine takes C(4,1)/C(6,3) of the Regions offline', () => {
     const result = survive(topology({ pd, tidb, stores: six.map((machine) => `10.0.0.${machine}`) }));
     const found = failure(result, 'machine=10.0.0.1');
     assert.equal(found.unavailable, 0.2);
@@ -29,7 +29,7 @@ describe('survive: what the issue of two stores on each of three machines is abo
     stores: six.map((machine) => `10.0.0.${machine} host=m${machine}`),
   });
 
-  it('with host labels none, but no spare machine to heal', () => {
+  it('with host labels no Region goes offline, but there is no spare machine for the repair', () => {
     const result = survive(labelled);
     assert.deepEqual(table(result, 'host').slice(0, 2), [
       'host=m1 ×3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 100 % | serves | does not heal: same-machine, 3 copies',
@@ -48,7 +48,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
     assert.equal(verdict, '可承受任意 1 个主机故障。');
   });
 
-  it('a room is lost with all of its racks, though PD was told of racks first', () => {
+  it('a room is lost with all of its racks, although location-labels lists racks first', () => {
     const stores = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((rack) => {
       return `10.0.0.${rack} rack=k${rack} room=r${Math.ceil(rack / 3)}`;
     });
@@ -63,7 +63,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
     assert.equal(failure(result, 'rack=k1').unavailable, 0);
   });
 
-  it('labels that PD was not told of place nothing, but say what fails together', () => {
+  it('labels outside location-labels do not affect placement, but define what fails together', () => {
     const stores = six.map((machine) => `10.0.0.${machine} zone=z1 host=m${machine}`);
     const result = survive(topology({ pd, tidb, stores }));
     assert.deepEqual(
@@ -74,7 +74,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
     assert.ok(result.assumptions.some((line) => /^The labels zone, host are not among PD/.test(line)));
   });
 
-  it('labels that tear a machine apart do not help it', () => {
+  it('different host labels on one machine do not protect against its loss', () => {
     const stores = six.map((machine, index) => `10.0.0.${machine} host=h${index}`);
     const pdConfig = { 'replication.location-labels': '[host]' };
     const result = survive(topology({ pd, tidb, pdConfig, stores }));
@@ -87,7 +87,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
 });
 
 describe('survive: three zones', () => {
-  it('nine stores: any zone, any host, and 1/9 of the Regions for two hosts across zones', () => {
+  it('nine stores survive any zone or host, and two hosts across zones take 1/9 of the Regions offline', () => {
     const result = survive(zoned(3, 3));
     assert.deepEqual(table(result, 'zone'), [
       'zone=z1 ×3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
@@ -97,7 +97,7 @@ describe('survive: three zones', () => {
     assert.equal(result.verdict, 'Survives the loss of any one zone.');
   });
 
-  it('isolation-level zone: two of three copies stay, and the reason says why', () => {
+  it('with isolation-level zone, two of three copies remain, and the reason says why', () => {
     const result = survive(zoned(3, 3, { 'replication.isolation-level': 'zone' }));
     const { heals, healing } = failure(result, 'zone=z1');
     assert.deepEqual(
@@ -114,7 +114,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     assert.equal(failure(result, 'zone=z1/host=z1h2').heals, true);
   });
 
-  it('an isolation level that is no location label, case included, is none', () => {
+  it('an isolation level is ignored unless it matches a location label, including its case', () => {
     const result = survive(zoned(3, 3, { 'replication.isolation-level': 'Zone' }));
     assert.equal(failure(result, 'zone=z1').healing.outcome, 'isolation-lowered');
     assert.ok(
@@ -122,7 +122,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     );
   });
 
-  it('five copies: any one zone, no two; a zone and a host elsewhere half of the time', () => {
+  it('five copies survive any one zone, no two zones, and half of the pairs of a zone and a host elsewhere', () => {
     const result = survive(zoned(3, 2, { 'replication.max-replicas': 5 }));
     assert.deepEqual(table(result, 'zone'), [
       'zone=z1 ×3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | does not heal: blocked, 4 copies',
@@ -139,7 +139,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     );
   });
 
-  it('five copies under isolation-level zone: three are placed, and that is said', () => {
+  it('with isolation-level zone, only three of five copies are placed, and the answer says so', () => {
     const pdConfig = { 'replication.max-replicas': 5, 'replication.isolation-level': 'zone' };
     const result = survive(zoned(3, 2, pdConfig));
     assert.match(table(result, 'zone')[0] ?? '', /unavailable 0 %.*blocked, 2 copies/);
@@ -161,7 +161,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     assert.ok(result.cuts.slice(1).every(({ domains }) => !domains.includes('zone=z1')));
   });
 
-  it('four, two and two stores: one copy a zone, the larger zone’s stores hold less', () => {
+  it('with four, two and two stores, each zone has one copy and the larger zone’s stores hold less', () => {
     const hosts = [1, 1, 1, 1, 2, 2, 3, 3].map((zone, i) => `10.0.0.${i} zone=z${zone} host=h${i}`);
     const result = survive(topology({ pd, tidb, pdConfig: zoneAndHost, stores: hosts }));
     const degraded = (...domains: string[]) => failure(result, ...domains).degraded;
@@ -174,7 +174,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
 });
 
 describe('survive: published incidents', () => {
-  it('five copies on four hosts after a zone is lost: a copy goes beside another where a host has two stores', () => {
+  it('with five copies on four remaining hosts, two copies share a host that has two stores', () => {
     const stores = ['1 1', '1 1', '1 2', '1 2', '2 3', '2 4', '3 5', '3 6'].map((spec) => {
       const [zone, host] = spec.split(' ');
       return `10.0.${zone}.${host} zone=z${zone} host=h${host}`;
@@ -185,7 +185,7 @@ describe('survive: published incidents', () => {
     assert.deepEqual([unavailable, healing.outcome, healing.copies], [0, 'same-machine', 5]);
   });
 
-  it('the five-copy example of TiUP: any dc, not the zone that holds four', () => {
+  it('the five-copy example of TiUP survives any dc, but not the zone that holds four copies', () => {
     const stores = ['bj bja', 'bj bja', 'bj bjb', 'bj bjb', 'sh sha'].map((spec, i) => {
       const [zone, dc] = spec.split(' ');
       return `10.0.0.${i} zone=${zone} dc=${dc} rack=r${i} host=h${i}`;
@@ -207,19 +207,19 @@ describe('survive: published incidents', () => {
     ]);
   });
 
-  it('three copies in two zones: each zone takes half of the Regions along', () => {
+  it('with three copies in two zones, losing either zone takes half of the Regions offline', () => {
     const [first] = table(survive(zoned(2, 3)), 'zone');
     assert.match(first ?? '', /^zone=z1 ×2 \| unavailable 50 % \| lost 0 % \| degraded 50 %/);
   });
 
-  it('three stores for three copies: nowhere to heal', () => {
+  it('with three stores for three copies, no repair is possible', () => {
     const [first] = table(survive(zoned(3, 1)), 'zone');
     assert.match(first ?? '', /serves \| does not heal: blocked, 2 copies$/);
   });
 });
 
 describe('survive: what the file does not say', () => {
-  it('a PD and a TiDB of unknown zone are not taken to survive one', () => {
+  it('a PD and a TiDB of unknown zone are not assumed to survive a zone', () => {
     const text = zoned(3, 2).replace(/10\.0\.3\.1\n(tidb|tikv)/g, '10.9.9.9\n$1');
     const result = survive(text);
     assert.deepEqual(failure(result, 'zone=z1').service, {
@@ -241,7 +241,7 @@ describe('survive: what the file does not say', () => {
     assert.match(result.next[0]?.title ?? '', /^Add the zone of 1 PD and 1 TiDB to the plan/);
   });
 
-  it('a store without a zone counts as failed with each; the range says what else can be', () => {
+  it('a store without a zone counts as failed with every zone, and the range covers the other cases', () => {
     const stores = ['z1 1', 'z1 2', 'z2 3', 'z2 4'].map((spec) => {
       const [zone, host] = spec.split(' ');
       return `10.0.0.${host} zone=${zone} host=h${host}`;
@@ -253,7 +253,7 @@ describe('survive: what the file does not say', () => {
     assert.equal(result.verdict, 'Cannot tell whether it survives the loss of one zone.');
   });
 
-  it('Pods stand on machines of their own, in zones that nobody knows', () => {
+  it('Pods are assumed to run on separate machines, in unknown zones', () => {
     const manifest = [
       'apiVersion: pingcap.com/v1alpha1',
       'kind: TidbCluster',
@@ -296,7 +296,7 @@ describe('survive: what the file does not say', () => {
     assert.equal(result.verdict, 'The cluster has no TiKV store.');
   });
 
-  it('what is beyond all bounds is refused in a sentence', () => {
+  it('a cluster beyond the limits is refused with a message', () => {
     const result = survive(zoned(3, 1, { 'replication.max-replicas': 1000 }));
     assert.deepEqual(result.levels, []);
     assert.equal(result.verdict, 'A Region has 1000 copies. Survival can be calculated only for 1 to 31.');
@@ -304,7 +304,7 @@ describe('survive: what the file does not say', () => {
 });
 
 describe('survive: how much is listed', () => {
-  it('all lists what the classes stand for', () => {
+  it('the option all lists every failure of each class', () => {
     for (const text of [zoned(3, 2), zoned(2, 2), zoned(4, 1)]) {
       const [classes, every] = [survive(text), survive(text, { all: true })];
       classes.levels.forEach((level, index) => {
@@ -319,7 +319,7 @@ describe('survive: how much is listed', () => {
     }
   });
 
-  it('top keeps the worst of each level', () => {
+  it('the option top keeps the worst failures of each level', () => {
     const result = survive(zoned(3, 3), { top: 1 });
     assert.deepEqual(
       result.levels.map(({ failures }) => failures.length),

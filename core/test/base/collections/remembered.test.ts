@@ -70,7 +70,7 @@ describe('what is remembered of each item of a list', () => {
     });
   }
 
-  it('gives the same list where nothing has changed in value', () => {
+  it('returns the same list if no value has changed', () => {
     const isOdd = rememberedEach<{ readonly n: number }, boolean>();
     const before = isOdd([a, b], '', ({ n }) => n % 2 === 1);
     assert.equal(

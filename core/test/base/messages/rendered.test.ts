@@ -14,7 +14,7 @@ describe('a rendered result', () => {
   const steps = [{ notes: ['one\ntwo', printDuration(5000)], at: null }];
   const sample = { title: printShare(0.5), steps, labels };
 
-  it('has text in place of each message, and all else as it was', () => {
+  it('has text in place of each message, and is otherwise unchanged', () => {
     assert.deepEqual(rendered<Sample>(sample, 'zh-cn'), {
       title: '50%',
       steps: [{ notes: ['one\ntwo', '5 秒'], at: null }],
@@ -47,7 +47,7 @@ describe('joined messages', () => {
     assert.deepEqual(asked, ['zh-cn']);
   });
 
-  it('count as repeats where they read the same', () => {
+  it('count as duplicates if their text is the same', () => {
     const all = [printShare(1), message(tr('{value} %'), { value: 100 }), printShare(0.5)];
     assert.deepEqual(withoutRepeats(all), [all[0], all[2]]);
   });

@@ -25,7 +25,7 @@ describe('a text of a user', () => {
     });
   }
 
-  it('ends no line within a sentence', () => {
+  it('has its line breaks replaced inside a message', () => {
     assert.equal(sanitizeLine('a\r\n::error::b'), 'a ::error::b');
     const template = { en: '{name}:\n{inner}' };
     const inner = message({ en: '“{name}”' }, { name: 'b\n\u0007' });

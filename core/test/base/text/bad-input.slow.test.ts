@@ -265,7 +265,7 @@ const cases: readonly Case[] = [
 ];
 
 describe('text/parse: bad input', () => {
-  it('takes the fences away from JSON, too', () => {
+  it('also removes Markdown fences around JSON', () => {
     const { documents, problems } = parseFile('x.json', '```json\n[1]\n```\n');
     assert.equal(printTree(documents[0]?.root), 'flow["1"]');
     assert.equal(problems.length, 2);
@@ -282,7 +282,7 @@ describe('text/parse: bad input', () => {
     });
   }
 
-  it('repeats no value of a broken line', () => {
+  it('does not quote the values of a broken line', () => {
     const secret = 'TOPsecret7';
     const lines = [
       `secret_access_key:${secret}`,
@@ -306,7 +306,7 @@ describe('text/parse: bad input', () => {
     }
   });
 
-  it('answers a huge file with its size alone', () => {
+  it('reports only the size of a huge file', () => {
     const file = parseFile('x.yaml', 'a: 1\n'.repeat(limits.fileLength / 4));
     assert.deepEqual(
       file.problems.map(({ code }) => code),
@@ -327,7 +327,7 @@ describe('text/parse: bad input', () => {
     });
   }
 
-  it('reads what is around a part that is too deep', () => {
+  it('reads the text around a part that is nested too deeply', () => {
     const deep = '['.repeat(500);
     const file = parseFile('x.yaml', `a:\n  - b: 1\n  - c: ${deep}\n  - d: 1\ne:\n  f: ${deep}\ng: 1\n`);
     assert.equal(printDocuments(file), '{a: [{b: "1"}, {d: "1"}], e: ∅, g: "1"}');
@@ -337,11 +337,11 @@ describe('text/parse: bad input', () => {
     );
   });
 
-  it('takes brackets in quotes for no nesting', () => {
+  it('does not count brackets in quotes as nesting', () => {
     assert.deepEqual(parseFile('x.yaml', `a: "${'['.repeat(1000)}"\n`).problems, []);
   });
 
-  it('follows no alias bomb', () => {
+  it('does not expand an alias bomb', () => {
     const levels = Array.from({ length: 12 }, (_, level) => {
       const below = level === 0 ? 'x' : `*a${level - 1}`;
       return `a${level}: &a${level} [${Array(10).fill(below).join(', ')}]`;
@@ -353,7 +353,7 @@ describe('text/parse: bad input', () => {
     );
   });
 
-  it('merges no more than the bound either', () => {
+  it('limits the expansion of merge keys', () => {
     const levels = Array.from({ length: 20 }, (_, level) => {
       const below =
         level === 0
@@ -369,7 +369,7 @@ describe('text/parse: bad input', () => {
     for (const { value } of root.pairs) if (value?.kind === 'map') assert.ok(entries(value).length <= 21);
   });
 
-  it('answers any text', () => {
+  it('never throws on any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => {
         check(text);
@@ -378,7 +378,7 @@ describe('text/parse: bad input', () => {
     );
   });
 
-  it('answers any broken topology', () => {
+  it('never throws on a broken topology', () => {
     fc.assert(
       fc.property(topologies, fc.array(edits, { maxLength: 6 }), (text, changes) => {
         check(changes.reduce((changed, change) => change(changed), text));

@@ -111,7 +111,7 @@ describe('quantities of our own files', () => {
     }
   });
 
-  it('takes a year for 365 days and a month for 730 hours', () => {
+  it('counts a year as 365 days and a month as 730 hours', () => {
     const hours = (text: string) => {
       const parsed = parseQuantity(text, 'duration');
       return parsed.ok ? parsed.value.mid / 3_600_000 : undefined;

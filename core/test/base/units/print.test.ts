@@ -77,7 +77,7 @@ describe('printed quantities', () => {
     });
   }
 
-  it('prints exact times and shares so that a plan can hold them', () => {
+  it('prints exact times and shares in a form that a plan can read', () => {
     for (const [ms] of times.slice(0, -1))
       assert.ok(parseQuantity(printDuration(ms, 'exact').text, 'duration').ok, `${ms}`);
     for (const [share] of shares.slice(0, -1))
@@ -108,7 +108,7 @@ describe('printed quantities', () => {
     assert.equal(printInterval({ low: 1e9, mid: 1e9, high: 1e9 }, 'bytes'), '1 GB');
   });
 
-  it('never changes the family of what a user wrote', () => {
+  it('keeps the user’s choice of decimal or binary units', () => {
     for (const text of ['500 GB', '500 GiB', '1.5 TB', '1.5 TiB']) {
       const parsed = parseQuantity(text, 'bytes');
       assert.ok(parsed.ok);

@@ -60,7 +60,7 @@ describe('a node that a file shows as down', () => {
     assert.match(resultOf(size(files)).assumptions.join('\n'), /down: 10\.1\.0\.3:20160/);
   });
 
-  it('stops PD’s scheduling, if most members are', () => {
+  it('stops PD’s scheduling if most PD members are down', () => {
     const files = edited([topology], (text) =>
       text.replace(/(10\.1\.0\.[12])\n/g, '$1 # regionwise: state=Down\n'),
     );

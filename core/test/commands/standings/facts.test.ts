@@ -88,7 +88,7 @@ describe('the standing of facts, in the files that an import has written', () =>
     });
   }
 
-  it('silences no rule, and finds nothing wrong with what it did not see', () => {
+  it('silences no rule, and reports nothing about facts that the import did not see', () => {
     for (const files of [
       written(zoned),
       written(withTiflash),
@@ -102,7 +102,7 @@ describe('the standing of facts, in the files that an import has written', () =>
     }
   });
 
-  it('reports the same thing once it is known', () => {
+  it('reports the mistake once the fact is known', () => {
     const files = [
       ...written(zoned),
       inState(file('config.json', { 'max-replicas': 3, 'location-labels': '' })),
@@ -110,7 +110,7 @@ describe('the standing of facts, in the files that an import has written', () =>
     assert.ok(codesIn(files).includes('labels/missing-location-labels'));
   });
 
-  it('takes the stores’ labels for the location labels, and says so', () => {
+  it('infers the location labels from the stores’ labels, and says so', () => {
     assert.deepEqual(described(written(zoned)).levels, ['zone', 'host']);
     const assumptions = resultOf(survive([zoned])).assumptions.join('\n');
     assert.match(assumptions, /location-labels are unknown.*zone, host/);
@@ -154,11 +154,11 @@ describe('two parts of PD’s settings', () => {
     });
   }
 
-  it('both count where they are named beside a topology', () => {
+  it('are both used if they are given with a topology', () => {
     assert.equal(resultOf(survive([topology, schedule, replication])).replicas, 1);
   });
 
-  it('a section that no file has is not written', () => {
+  it('a section that no dump has is not written', () => {
     assert.doesNotMatch(written(display(), schedule)[0]?.text ?? '', /max-replicas: /);
   });
 });
@@ -177,7 +177,7 @@ describe('the counts of Regions', () => {
 });
 
 describe('rules that PD would refuse', () => {
-  it('leave their whole bundle out', () => {
+  it('cause their whole bundle to be ignored', () => {
     const rule = { group_id: 'pd', start_key: '', end_key: '', role: 'voter' };
     const elsewhere = [{ key: 'zone', op: 'in', values: ['moon'] }];
     const rules = [
@@ -199,7 +199,7 @@ describe('rules that PD would refuse', () => {
 });
 
 describe('a plan that is only a comment', () => {
-  it('is no mistake', () => {
+  it('gives no finding', () => {
     assert.ok(
       !codesIn([topology, file('topology.plan.yaml', '# To be filled in.\n')]).includes('plan/not-a-plan'),
     );

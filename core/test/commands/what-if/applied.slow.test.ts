@@ -105,7 +105,7 @@ describe('What if, once it is applied', function () {
     );
   });
 
-  it('gets the answers that were shown from survive, size and the lens', () => {
+  it('gives the previewed answers in survive, size and the lens', () => {
     fc.assert(
       fc.property(questions, (question) => {
         const { whatIf, wanted, applied } = asked(question);

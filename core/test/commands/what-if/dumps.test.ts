@@ -106,7 +106,7 @@ describe('What if on a running cluster', () => {
     );
   });
 
-  it('leaves the measurements in the dumps for a value that they do not decide', () => {
+  it('leaves the measurements in the dumps if they do not affect the changed value', () => {
     const files = running(growth);
     const edits = whatIfOn(files).changes({ qps: 5000 });
     assert.ok(edits.ok);

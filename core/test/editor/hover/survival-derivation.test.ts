@@ -9,7 +9,7 @@ import { describedBy, zoned } from '../../cluster-of';
 const flat = topology({ stores: [1, 1, 2, 2, 3, 3].map((machine) => `10.0.0.${machine}`) });
 
 describe('the derivation of an answer', () => {
-  it('is the hypergeometric distribution where nothing is labelled', () => {
+  it('is the hypergeometric distribution if no store has labels', () => {
     assert.deepEqual(deriveFailure(survivalModels(describedBy(flat)).main, ['machine=10.0.0.1'], 'en'), [
       '2 of the 6 stores in the cluster fail. They hold x of its copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
       'Failed copies of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
@@ -18,7 +18,7 @@ describe('the derivation of an answer', () => {
     ]);
   });
 
-  it('goes down the levels where labels nest', () => {
+  it('follows the levels of nested labels', () => {
     const steps = deriveFailure(
       survivalModels(describedBy(zoned(3, 3))).main,
       ['zone=z1/host=z1h1', 'zone=z2/host=z2h1'],
@@ -33,7 +33,7 @@ describe('the derivation of an answer', () => {
     ]);
   });
 
-  it('knows no failure of a domain that is not there', () => {
+  it('is undefined for a domain that does not exist', () => {
     assert.equal(deriveFailure(survivalModels(describedBy(flat)).main, ['zone=z1'], 'en'), undefined);
   });
 

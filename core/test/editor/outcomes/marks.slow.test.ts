@@ -68,7 +68,7 @@ describe('a mark on a line has at most 40 columns', () => {
       it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, languageAt(at)));
   }
 
-  it('drawn clusters', () => {
+  it('holds for random clusters', () => {
     fc.assert(
       fc.property(questions, fc.nat(1), ({ files, fail }, at) =>
         assertMarksFit(files, { fail }, languageAt(at)),

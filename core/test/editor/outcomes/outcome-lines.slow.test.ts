@@ -100,7 +100,7 @@ describe('the outcome of a failure on the lines of a file', () => {
     it(what, () => assert.deepEqual(drawn(text, fail), lines));
   }
 
-  it('what comes back says so', () => {
+  it('says when an instance comes back', () => {
     assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000), [
       '10 - host: 10.0.0.1 | grows | ↑ connections 50 % → 100 %',
       '11 - host: 10.0.0.2 | failed | ✕ down for 10 min, then back',

@@ -49,7 +49,7 @@ describe('completion in a plan, from its topology', () => {
     });
   }
 
-  it('writes whole sections, with the components and machines that are there', () => {
+  it('inserts whole sections with the components and machines of the topology', () => {
     const found = offers('|').filter(({ kind }) => kind === 'snippet');
     const text = found.map(({ newText }) => withoutTabStops(newText)).join('\n');
     assert.deepEqual(text.split('\n'), [
@@ -82,7 +82,7 @@ describe('completion in a plan, from its topology', () => {
     );
   });
 
-  it('offers no section that is there, and none in brackets', () => {
+  it('offers no section that exists already, and none inside brackets', () => {
     const snippets = (plan: string) =>
       offers(plan).flatMap(({ kind, label }) => (kind === 'snippet' ? [label] : []));
     assert.deepEqual(snippets('workload: {}\nhosts: {}\n|'), ['objectives …', 'hardware …', 'prices …']);

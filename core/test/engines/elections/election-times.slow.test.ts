@@ -43,7 +43,7 @@ describe('how long Regions are without a leader', () => {
     assert.deepEqual([samples.length, samples[0], samples[100], samples.at(-1)], [200, 3170, 9708, 17_991]);
   });
 
-  it('gives the ends of its samples for the ends of a share', () => {
+  it('returns the first and the last sample for the shares 0 and 1', () => {
     const { samples, at } = electionTimes(crash);
     assert.deepEqual([at(0), at(1 - 2 ** -32), at(1)], [samples[0], samples.at(-1), samples.at(-1)]);
   });
@@ -85,7 +85,7 @@ describe('how long after stores are back Regions serve', () => {
     });
   }
 
-  it('never within the election timeout for which a store refuses its vote', () => {
+  it('is never less than the election timeout, during which a restarted store refuses to vote', () => {
     for (const electionTicks of [10, 20, 40]) {
       const longer = { ...settings, electionTicks };
       const [first = 0] = electionTimes({ settings: longer, voters: 3, survivors: 1 }).samples;

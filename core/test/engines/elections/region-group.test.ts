@@ -19,7 +19,7 @@ function afterSleep(lostFirst: boolean): readonly number[] {
 }
 
 describe('a Region that is played', () => {
-  it('sleeps alike whether its leader sleeps or is gone', () => {
+  it('has similar times whether its leader hibernates or is gone', () => {
     const [asleep, gone] = [afterSleep(false), afterSleep(true)];
     for (const at of [50, 125, 250, 375, 450]) {
       const apart = (asleep[at] ?? 0) - (gone[at] ?? 0);

@@ -26,7 +26,7 @@ for (const profile of profiles) {
       });
     }
 
-    it('has each name once and no circle', () => {
+    it('has unique names and no cycle', () => {
       const names = formulas.map(({ name }) => name);
       assert.deepEqual(names, [...new Set(names)]);
       const trees = new Map(

@@ -52,7 +52,7 @@ const { tree: expressionText } = fc.letrec<{ tree: string }>((tie) => ({
 }));
 
 describe('expressions', () => {
-  it('mean what they mean to mathjs', () => {
+  it('have the same value as in mathjs', () => {
     fc.assert(
       fc.property(expressionText, (text) => {
         const parsed = checked(text);
@@ -134,7 +134,7 @@ describe('expressions', () => {
     });
   }
 
-  it('takes the longest and deepest formulas, and refuses longer ones', () => {
+  it('accepts formulas up to the limits of length and depth, and refuses longer ones', () => {
     assert.equal(ours(`${'1+'.repeat(249)}1`), 250);
     assert.equal(ours(`${'('.repeat(60)}1${')'.repeat(60)}`), 1);
     assert.equal(ours(`${'-'.repeat(400)}1`), 1);

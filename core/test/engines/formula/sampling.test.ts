@@ -35,7 +35,7 @@ describe('ranges by sampling', () => {
     });
   }
 
-  it('adds independent errors by squares', () => {
+  it('adds independent errors in quadrature', () => {
     const high = sheetOf('a * b', { ...usualSampling, samples: 40_000 }).value('result')?.high ?? 0;
     assert.ok(Math.abs(high / (4 * 2 ** Math.SQRT2) - 1) < 0.06, `${high}`);
   });

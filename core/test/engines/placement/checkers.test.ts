@@ -40,14 +40,14 @@ const everySaid = (check: (choose: Choose) => CheckResult) => {
 };
 
 describe('what is equally right', () => {
-  it('is all run through', () => {
+  it('is enumerated completely', () => {
     const outcomes = everyOutcome((choose) => {
       const first = choose(['a', 'b']);
       return `${first}${first === 'a' ? choose([1, 2, 3]) : choose<number>([])}`;
     });
     assert.deepEqual(outcomes, ['a1', 'a2', 'a3', 'bundefined']);
   });
-  it('ends where there is too much of it', () => {
+  it('stops the enumeration if there are too many choices', () => {
     const many = Array.from({ length: 1000 }, (_, at) => at);
     assert.equal(everyOutcome((choose) => [choose(many), choose(many)]).length, 10_000);
   });
@@ -118,12 +118,12 @@ describe('the replica checker', () => {
       );
     });
   }
-  it('wants no copy with max-replicas 0', () => {
+  it('adds no copy with max-replicas 0', () => {
     const cluster = view(plain, [], off({ maxReplicas: 0 }));
     const all = everySaid((choose) => checkReplicas(cluster, region('1* 3 4'), choose));
     assert.match(all, /^remove-extra-replica/);
   });
-  it('heeds the isolation level, and drops it for nothing', () => {
+  it('obeys the isolation level even if no store satisfies it', () => {
     const cluster = view(changed(3, hour).slice(0, 3), [], off({ isolationLevel: 'zone' }));
     const two = [...cluster.stores, store(5, 'zone=b')];
     const tight = view(two, [], off({ isolationLevel: 'zone' }));
@@ -225,7 +225,7 @@ describe('the rule checker', () => {
     });
   }
 
-  it('gives leaders to stores that were given few, and says to whom', () => {
+  it('moves leaders to the store that has received the fewest, and reports that store', () => {
     const cluster = view(changed([1, goes]), [three]);
     const to = (...counts: readonly number[]) =>
       checkRules({
@@ -267,7 +267,7 @@ describe('the rule checker', () => {
 });
 
 describe('the small checkers', () => {
-  it('promote a learner that can be, and leave joint consensus', () => {
+  it('promote an eligible learner, and leave joint consensus', () => {
     const cluster = view([store(1), store(2), store(3)], [], config({}, { enablePlacementRules: false }));
     assert.equal(said(checkLearners(cluster, region('1* 2l? 3l')).operator), 'promote-learner');
     assert.deepEqual(checkLearners(cluster, region('1* 2')), {});
@@ -282,7 +282,7 @@ describe('a decision explained', () => {
   const cluster = view(stores, [rule('default', { locationLabels: ['zone'], isolationLevel: 'zone' })]);
   const why = explainRegion(cluster, region('1* 2'));
 
-  it('says for each store what refuses it', () => {
+  it('names the filter that rejects each store', () => {
     const codes = why.targets[0]?.stores.map(({ storeId, refusals }) => [
       storeId,
       refusals.map(({ code }) => code),
@@ -294,12 +294,12 @@ describe('a decision explained', () => {
       [4, ['low-space']],
     ]);
   });
-  it('says how PD came to it', () => {
+  it('lists the steps of PD’s decision', () => {
     assert.deepEqual([why.operators, why.waiting], [[], 'temporary']);
     assert.ok(why.trace.some((entry) => entry.what === 'refused' && entry.code === 'low-space'));
     assert.ok(why.trace.some((entry) => entry.what === 'failed' && entry.code === 'no-store-to-add'));
   });
-  it('has every operator of equal right', () => {
+  it('lists all equally valid operators', () => {
     const free = view(
       [1, 2, 3].map((id) => store(id)),
       [rule('default', { count: 2 })],
@@ -307,17 +307,17 @@ describe('a decision explained', () => {
     const { operators } = explainRegion(free, region('1*'));
     assert.deepEqual(operators.map(said), ['add-rule-peer +2', 'add-rule-peer +3']);
   });
-  it('speaks of replicas where rules are off', () => {
+  it('refers to replicas if placement rules are off', () => {
     const off = { ...cluster, config: config({}, { enablePlacementRules: false }) };
     const { fit, targets, operators } = explainRegion(off, region('1* 2'));
     assert.deepEqual([fit, targets.length, operators.length], [undefined, 1, 0]);
   });
-  it('of a store says what it may do', () => {
+  it('says whether a store may take Regions, give Regions and take leaders', () => {
     const { takesRegions, givesRegions, takesLeaders } = explainStore(cluster, crowded);
     const codes = [takesRegions, givesRegions, takesLeaders].map((list) => list.map(({ code }) => code));
     assert.deepEqual(codes, [['low-space'], [], []]);
   });
-  it('comes out as without a listener', () => {
+  it('is the same as the decision without tracing', () => {
     fc.assert(
       fc.property(drawn.stores, drawn.rules, drawn.regions, (all, rules, of) => {
         const quiet = view(all, rules);
@@ -333,7 +333,7 @@ describe('a decision explained', () => {
 });
 
 describe('clusters that make no sense', () => {
-  it('add peers on stores that are there alone, and come to an end', () => {
+  it('add peers only on existing stores, and terminate', () => {
     const odd = fc.oneof(
       drawn.stores,
       fc.constant([]),

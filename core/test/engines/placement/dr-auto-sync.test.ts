@@ -80,13 +80,13 @@ describe('DR auto-sync leaves `sync`', () => {
     });
   }
 
-  it('not where the value of the label differs by case: neither site has a store', () => {
+  it('not if the label’s value differs in case, because then neither site has a store', () => {
     const stores = sites('e e e w! w!');
     const step = stepDrAutoSync(firstDrStatus, input(stores, { config: { ...config, primary: 'East' } }));
     assert.equal(step, firstDrStatus);
   });
 
-  it('by the counts of the configuration before it looked at rules', () => {
+  it('by the configured replica counts in versions that do not use the rules', () => {
     const counted = { ...config, primaryReplicas: 3, drReplicas: 2 };
     const found = (version: string, stores: string) =>
       stepDrAutoSync(firstDrStatus, {
@@ -121,7 +121,7 @@ describe('DR auto-sync goes round', () => {
   const lost = sites('e e e w! w!');
   const all = sites('e e e w w');
 
-  it('waits for each store of the primary to confirm, and starts anew where one goes', () => {
+  it('waits for each primary store to confirm, and starts again if one of them fails', () => {
     const waiting = stepDrAutoSync(firstDrStatus, input(lost));
     assert.deepEqual([waiting.state, waiting.availableStores, waiting.stateId], ['async_wait', [1, 2, 3], 2]);
     const two = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2) }));
@@ -137,7 +137,7 @@ describe('DR auto-sync goes round', () => {
     assert.equal(old, fewer);
   });
 
-  it('comes back at once while it waits, and by way of the Regions afterwards', () => {
+  it('returns to sync at once while it waits, and from async only after the Regions are in sync', () => {
     const waiting = stepDrAutoSync(firstDrStatus, input(lost));
     assert.equal(stepDrAutoSync(waiting, input(all)).state, 'sync');
     const async = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2, 3) }));
@@ -152,7 +152,7 @@ describe('DR auto-sync goes round', () => {
     assert.deepEqual([again.state, again.availableStores], ['async', [1, 2, 3]]);
   });
 
-  it('keeps its state where nothing changes, whatever the stores', () => {
+  it('keeps its state for any stores if nothing changes', () => {
     const words = fc.array(fc.constantFrom('e', 'e!', 'w', 'w!'), { minLength: 1, maxLength: 7 });
     fc.assert(
       fc.property(words, fc.constantFrom('sync', 'async_wait', 'async', 'sync_recover'), (list, state) => {

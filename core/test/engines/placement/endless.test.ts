@@ -211,7 +211,7 @@ function isCaught(made: readonly string[]): boolean {
 }
 
 describe('PD on any cluster', () => {
-  it('comes to rest, with a bounded number of operators for each Region', () => {
+  it('reaches a stable state, with a bounded number of operators for each Region', () => {
     fc.assert(
       fc.property(clusters, (drawn) => {
         const game = new Game(drawn);
@@ -236,7 +236,7 @@ describe('PD on any cluster', () => {
     );
   });
 
-  it('throws nothing where it scatters, and counts every store once', () => {
+  it('never throws while scattering, and counts every store once', () => {
     fc.assert(
       fc.property(clusters, (drawn) => {
         const game = new Game(drawn);

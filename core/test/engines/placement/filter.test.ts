@@ -82,7 +82,7 @@ describe('the other filters of stores', () => {
   const cluster = view([...three, near, far], [rule('r', { locationLabels: labels })]);
   const [first = near] = three;
 
-  it('keep a place, or better it', () => {
+  it('keep or improve the isolation of a peer', () => {
     const asked = (policy: 'safeguard' | 'improve', target: Store) =>
       locationFilter(policy, labels, three, first).target(cluster, target);
     assert.equal(asked('safeguard', store(6, 'zone=a host=6')), undefined);
@@ -106,7 +106,7 @@ describe('the other filters of stores', () => {
     });
   }
 
-  it('keep special stores for those who name them, and empty them where they are full', () => {
+  it('reserve special stores for schedulers that ask for them, and allow moves off them if they are full', () => {
     const special = store(6, 'specialUse=hotRegion');
     assert.equal(specialUseFilter().target(cluster, special), 'special-use');
     assert.equal(specialUseFilter('hotRegion').target(cluster, special), undefined);
@@ -114,14 +114,14 @@ describe('the other filters of stores', () => {
     assert.equal(specialUseFilter().source(cluster, { ...special, availableBytes: 0 }), undefined);
   });
 
-  it('send nothing hot where leaders are evicted', () => {
+  it('send no hot Region to a store whose leaders are evicted', () => {
     assert.equal(
       hotTargetFilter.target(cluster, store(6, '', { evictedAsStopping: true })),
       'stopping-store-evicted',
     );
   });
 
-  it('keep the rules where they are on, else the labels', () => {
+  it('check the rules if they are on, and otherwise the labels', () => {
     const of = region('1* 2 3');
     const off = { ...cluster, config: config({}, { enablePlacementRules: false, locationLabels: labels }) };
     const targets = [near, far];
@@ -134,7 +134,7 @@ describe('the other filters of stores', () => {
     );
   });
 
-  it('let leaders go to full peers alone', () => {
+  it('allow leaders only on peers that are not witnesses', () => {
     const of = region('1* 2w 3');
     const filter = ruleLeaderFitFilter(of, fitRegion(cluster, of), 1, false);
     const asked = [...three, far].map((target) => filter.target(cluster, target));
@@ -144,7 +144,7 @@ describe('the other filters of stores', () => {
 
 describe('a refusal', () => {
   const crowded = store(1, '', { availableBytes: 38 * gib });
-  it('has its figures', () => {
+  it('includes the figures that caused it', () => {
     assert.deepEqual(refusals(view([crowded]), [storageThresholdFilter], 'target', crowded), [
       {
         filter: 'storage-threshold',
@@ -159,7 +159,7 @@ describe('a refusal', () => {
       },
     ]);
   });
-  it('is told to who listens', () => {
+  it('is reported to the listener', () => {
     const heard: TraceEntry[] = [];
     const cluster = { ...view([crowded]), trace: (entry: TraceEntry) => heard.push(entry) };
     passes(cluster, [storageThresholdFilter], 'target', crowded, 'test');
@@ -191,7 +191,7 @@ describe('filters of Regions', () => {
   for (const [filter, cluster, of, expected] of rows) {
     it(`${filter.name}: ${expected ?? 'passes'}`, () => assert.equal(filter.select(cluster, of), expected));
   }
-  it('say the first that refuses', () => {
+  it('report the first filter that rejects the Region', () => {
     const filters = [regions.regionPendingFilter, regions.regionDownFilter];
     assert.equal(regions.regionRefusal(on, region('1*! 2?'), filters), 'region-pending');
   });

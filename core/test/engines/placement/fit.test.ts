@@ -68,7 +68,7 @@ describe('the fit of peers to rules', () => {
     assert.equal(said(fitOf(region('1*'), [witness], six, false)), 'w:1() orphans:');
   });
 
-  it('is what trying everything gives', () => {
+  it('equals the result of an exhaustive search', () => {
     fc.assert(
       fc.property(drawn.stores, drawn.rules, drawn.regions, fc.boolean(), (stores, rules, of, witness) => {
         // Without labels PD takes the first fit that satisfies, and does not look for fewer witnesses.
@@ -91,7 +91,7 @@ describe('the fit of peers to rules', () => {
     );
   });
 
-  it('ends for a Region of fifty peers', () => {
+  it('terminates for a Region of fifty peers', () => {
     const many = Array.from({ length: 50 }, (_, at) => store(at + 1));
     const of = region(many.map(({ id }) => `${id}`).join(' '));
     const found = fitOf(of, [rule('half', { count: 25, locationLabels: ['zone'] })], many);
@@ -100,7 +100,7 @@ describe('the fit of peers to rules', () => {
 });
 
 describe('the isolation score', () => {
-  it('is what comparing texts gives', () => {
+  it('equals the score from comparing the labels as strings', () => {
     fc.assert(
       fc.property(drawn.stores, fc.subarray(drawn.labelKeys), (stores, labels) => {
         assert.equal(isolationScore(stores, labels), naiveIsolation(stores, labels));

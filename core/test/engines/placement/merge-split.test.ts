@@ -69,7 +69,7 @@ describe('the merge checker', () => {
     );
   });
 
-  it('heeds labels, rules that end between, and stores that are drained', () => {
+  it('respects labels, rule boundaries and stores that are being drained', () => {
     const sides = { previous: undefined, next: after };
     const denied = regionLabels([
       { id: 'a', index: 0, labels: { merge_option: 'deny' }, ranges: [{ startKey: 'c0', endKey: 'd0' }] },
@@ -94,8 +94,9 @@ describe('the split checker', () => {
     const { operator } = checkSplit(cluster, region('1* 2 3'));
     return `${operator?.description}: ${steps(operator?.steps ?? [])}`;
   };
-  it('cuts where rules change', () => assert.equal(split(false), 'rule-split-region: Split USEKEY aa cc'));
-  it('cuts where labels change first', () =>
+  it('splits at the boundaries of rules', () =>
+    assert.equal(split(false), 'rule-split-region: Split USEKEY aa cc'));
+  it('splits at the boundaries of labels first', () =>
     assert.equal(split(true), 'labeler-split-region: Split USEKEY bb dd'));
 });
 
@@ -119,7 +120,7 @@ describe('region labels', () => {
 });
 
 describe('ranges of keys', () => {
-  it('are cut where others are taken out', () => {
+  it('are split when other ranges are subtracted', () => {
     const left = withoutRanges(
       [{ startKey: '', endKey: '' }],
       [

@@ -20,7 +20,7 @@ function decisions(check: (choose: Choose) => Operator | undefined): readonly st
 }
 
 describe('the checkers decide as their second writing does', () => {
-  it('by rules', () => {
+  it('with placement rules', () => {
     const withVoters = drawn.rules.map((rules) => [rule('voters', { index: -1 }), ...rules]);
     fc.assert(
       fc.property(drawn.stores, fc.oneof(drawn.rules, withVoters), drawn.regions, (stores, rules, region) => {
@@ -34,7 +34,7 @@ describe('the checkers decide as their second writing does', () => {
     );
   });
 
-  it('without rules', () => {
+  it('without placement rules', () => {
     fc.assert(
       fc.property(drawn.stores, drawn.regions, drawn.withoutRules, (stores, region, settings) => {
         const cluster = view(stores, [], config({}, settings));

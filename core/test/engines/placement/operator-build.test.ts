@@ -141,7 +141,7 @@ describe('the operator builder', () => {
     });
   }
 
-  it('moves a whole Region, its leader by role', () => {
+  it('moves a whole Region, and chooses its leader by role', () => {
     const roles = new Map([[3, 'leader'] as const, [4, 'follower'] as const, [5, 'voter'] as const]);
     const order = { view: joint, region: region('1* 2 3'), description: 'test' };
     assert.equal(
@@ -150,7 +150,7 @@ describe('the operator builder', () => {
     );
   });
 
-  it('transfers to a store that leads nobody only when forced', () => {
+  it('transfers a leader to a store that rejects leaders only when forced', () => {
     const paused = view([stores[0], store('2', { pauseLeaderIn: true }), stores[2]].flatMap((s) => s ?? []));
     const order = { view: paused, region: region('1* 2 3'), description: 'test' };
     assert.equal(told(createTransferLeader(order, 2)), '!leader-not-allowed 2');
@@ -158,7 +158,7 @@ describe('the operator builder', () => {
     assert.equal(told(forced), '1→2');
   });
 
-  it('scatters to a store that leads nobody only where an administrator asks for it', () => {
+  it('scatters leaders to a store that rejects them only if an administrator asks for it', () => {
     const paused = view([stores[0], store('2', { pauseLeaderIn: true }), stores[2]].flatMap((s) => s ?? []));
     const order = { view: paused, region: region('1* 2 3'), description: 'test' };
     const scatter = (kind: 'admin' | 'split-scatter') =>
@@ -166,7 +166,7 @@ describe('the operator builder', () => {
     assert.deepEqual([scatter('admin'), scatter('split-scatter')], ['1→2', '!leader-not-allowed 2']);
   });
 
-  it('leaves the last tie to the leader score, and before v9 to the lowest store', () => {
+  it('breaks the last tie by leader score, and before v9 by the lowest store ID', () => {
     const loaded = [store('1'), store('2', { leaderCount: 9 }), store('3', { leaderCount: 2 }), store('4')];
     const old = view(loaded, { profile: profileOf('v8.5.0') });
     const order = { region: region('1* 2 3'), description: 'test' };

@@ -20,7 +20,7 @@ describe('the index of Regions', () => {
     .tuple(drawn.regions, fc.integer({ min: 0, max: 500 }))
     .map(([region, approximateSizeMib]): Region => ({ ...region, approximateSizeMib }));
 
-  it('is as if made anew once Regions were replaced', () => {
+  it('equals a rebuilt index after Regions are replaced', () => {
     const changes = fc.array(fc.tuple(fc.nat(), sized), { maxLength: 12 });
     fc.assert(
       fc.property(fc.array(sized, { minLength: 1, maxLength: 8 }), changes, (start, replaced) => {

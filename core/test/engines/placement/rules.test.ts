@@ -38,11 +38,11 @@ describe('the order of rules, and overriding', () => {
       assert.equal(list.ok && named(list.value[0]?.applied ?? []), expected);
     });
   }
-  it('compares text as bytes are compared', () => {
+  it('compares strings by their bytes', () => {
     const texts = ['\uff5e', '\u{1f600}', 'z', 'Z', ''];
     assert.deepEqual([...texts].sort(compareText), ['', 'Z', 'z', '\uff5e', '\u{1f600}']);
   });
-  it('of nothing is nothing', () => assert.deepEqual(rulesThatApply([], new Map()), []));
+  it('returns no rules for an empty list', () => assert.deepEqual(rulesThatApply([], new Map()), []));
 });
 
 describe('the key space cut by rules', () => {
@@ -62,7 +62,7 @@ describe('the key space cut by rules', () => {
   }
 
   const key = fc.constantFrom('', '10', '20', '2000', '30', 'ff');
-  it('gives a range what covers it whole, and nothing across a cut', () => {
+  it('returns the rules that cover a whole range, and none for a range across a boundary', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(key, key), { maxLength: 4 }), key, key, (ranges, from, to) => {
         const some = ranges
@@ -270,7 +270,7 @@ describe('the replication settings with rules on', () => {
 });
 
 describe('the rule of a table on TiFlash', () => {
-  it('is taken, and comes after the others', () => {
+  it('is accepted, and is ordered after the other rules', () => {
     const replica = tiflashRule('table-1-r', { startKey: '', endKey: '' }, 2, ['zone']);
     const context = { keyType: 'table', maxReplicas: 3, stores: [store(1, 'engine=tiflash')] };
     assert.ok(validateRule(replica, context).ok);

@@ -62,7 +62,7 @@ describe('balance-leader', () => {
     );
   });
 
-  it('makes one operator a Region and counts with those it has made', () => {
+  it('creates one operator for each Region, and counts the influence of earlier operators', () => {
     const regions = [1, 2, 3, 4, 5].map((id) => region('1* 2 3', { id }));
     const made = balanceLeader(scheduling(view(leaders([40, 5, 5])), regions, takeFirst), 4);
     assert.equal(new Set(made.map(({ regionId }) => regionId)).size, 4);
@@ -75,7 +75,7 @@ describe('balance-leader', () => {
     );
   });
 
-  it('leaves hot Regions and those that lag', () => {
+  it('skips hot Regions and lagging Regions', () => {
     const stores = leaders([30, 5, 5]);
     assert.deepEqual(
       rounds(view(stores, { hotRegions: new Set([1]) }), one, (s) => balanceLeader(s, 4)),
@@ -96,9 +96,9 @@ describe('balance-region', () => {
       '1: AddLearner 4, Enter +4 -2, Leave +4 -2, RemovePeer 2',
     ]);
   });
-  it('moves nothing between near scores', () =>
+  it('moves nothing between stores with close scores', () =>
     assert.deepEqual(rounds(view(filled([10, 10, 10, 9])), one, balanceRegion), ['']));
-  it('keeps copies apart as far as they are', () => {
+  it('never reduces the isolation of copies', () => {
     const rule = { locationLabels: ['zone'] };
     const zones = ['z1', 'z2', 'z3', 'z2'];
     const stores = filled([30, 30, 30, 5]).map((s, at) => ({
@@ -110,7 +110,7 @@ describe('balance-region', () => {
       '1: AddLearner 4, Enter +4 -2, Leave +4 -2, RemovePeer 2',
     ]);
   });
-  it('fills nothing that is busy', () => {
+  it('moves nothing to a busy store', () => {
     const stores = filled([30, 30, 30, 5]).map((s) => (s.id === 4 ? { ...s, isBusy: true } : s));
     assert.deepEqual(rounds(view(stores), one, balanceRegion), ['']);
   });
@@ -120,7 +120,7 @@ describe('the schedulers that users add', () => {
   const stores = [1, 2, 3, 4].map((id) => store(`${id}`));
   const whole = new Map([[1, allKeys]]);
 
-  it('evict leaders, naming all that would do', () => {
+  it('evict leaders, and list all eligible targets', () => {
     assert.deepEqual(
       rounds(view(stores), [region('1* 2 3')], (s) => evictLeader(s, whole, 3)),
       ['1: 1→2', '1: 1→3'],
@@ -131,7 +131,7 @@ describe('the schedulers that users add', () => {
       { type: 'TransferLeader', fromStore: 1, toStore: 2, toStores: [2, 3] },
     ]);
   });
-  it('evict unhealthy Regions last, to peers that are well', () =>
+  it('evict the leaders of unhealthy Regions last, to healthy peers', () =>
     assert.deepEqual(
       rounds(view(stores), [region('1* 2? 3')], (s) => evictLeader(s, whole, 3)),
       ['1: 1→3'],
@@ -140,7 +140,7 @@ describe('the schedulers that users add', () => {
 
 describe('schedulers on anything', () => {
   const counts = fc.array(fc.nat(60), { minLength: 1, maxLength: 6 });
-  it('never move what is balanced, and name only stores that are there', () => {
+  it('move nothing in a balanced cluster, and name only existing stores', () => {
     fc.assert(
       fc.property(counts, fc.boolean(), (found, byRegion) => {
         const stores = byRegion ? filled(found) : leaders(found);
@@ -171,7 +171,7 @@ describe('the influence of an operator', () => {
       return [leaderCount, regionCount, regionSizeMib];
     };
   };
-  it('is what is still to come', () => {
+  it('counts only the unfinished steps', () => {
     const moved = createMovePeer(order, 1, { id: 0, storeId: 4, role: 'voter', isWitness: false });
     assert.ok(moved.ok);
     const all = influenceOf(moved.operator);

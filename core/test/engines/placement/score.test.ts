@@ -20,7 +20,7 @@ describe('the leader score', () => {
       assert.equal(leaderScore(one, policy, delta), expected);
     });
   }
-  it('divides by a weight of 0 as by a millionth', () => {
+  it('treats a weight of 0 as one millionth', () => {
     assert.equal(leaderScore({ ...one, leaderWeight: 0 }, 'count', 0), 1e7);
   });
 });
@@ -57,16 +57,16 @@ describe('the region score, version 1', () => {
       delta,
     );
   it('is the size while there is room', () => assert.equal(at(40, 500), 96_500));
-  it('is the space that is missing once there is little', () => {
+  it('is based on the free space once space is low', () => {
     assert.equal(at(10), 2 ** 30 - 10 * 1024);
   });
-  it('has no step where one becomes the other', () => {
+  it('is continuous between the two ranges', () => {
     for (const line of [20, 30]) {
       const [below, above] = [at(line - 1e-10), at(line + 1e-10)];
       assert.ok(Math.abs(below - above) < 1e-3 * above, `${line}: ${below}, ${above}`);
     }
   });
-  it('never falls as space goes', () => {
+  it('never decreases as free space shrinks', () => {
     fc.assert(
       fc.property(
         fc.double({ min: 1, max: 99, noNaN: true }),
@@ -77,14 +77,14 @@ describe('the region score, version 1', () => {
       ),
     );
   });
-  it('is taken where the configuration says v1', () => {
+  it('is used if the configuration says v1', () => {
     const settings = config({ regionScoreFormulaVersion: 'v1' });
     assert.equal(regionScore(store(1), settings, 0), 96_000);
   });
 });
 
 describe('the region score, version 2', () => {
-  it('looks at the average of the free space, not at the last figure', () => {
+  it('uses the average free space, not the last reported value', () => {
     const lately = store(1, '', { availableBytes: 0 });
     assert.equal(regionScore(lately, config(), 0), regionScore(store(1), config(), 0));
   });
@@ -102,13 +102,13 @@ describe('the region score, version 2', () => {
 describe('the tolerance of balancing', () => {
   const leaders = { resource: 'leader', policy: 'count' } as const;
   const sizes = { resource: 'region', policy: 'size' } as const;
-  it('is 5 leaders, or half a Region in a hundred and at least one', () => {
+  it('is 5 for leaders, and for Regions 0.5 % of their count but at least 1', () => {
     assert.equal(tolerantRatio(config(), leaders, 100_000), 5);
     assert.equal(tolerantRatio(config(), sizes, 10), 1);
     assert.equal(tolerantRatio(config(), sizes, 10_000), 50);
     assert.equal(tolerantRatio(config({ tolerantSizeRatio: 2.5 }), leaders, 10_000), 2.5);
   });
-  it('is cut to whole leaders and MiB', () => {
+  it('is rounded down to whole leaders and MiB', () => {
     assert.equal(tolerantResource(leaders, 2.9, 96), 2);
     assert.equal(tolerantResource(sizes, 1.5, 25), 37);
   });
@@ -124,11 +124,11 @@ describe('the tolerance of balancing', () => {
       maxRegionCount: 0,
     });
   const holding = (leaderCount: number) => store(1, '', { leaderCount });
-  it('keeps two that differ by two where they are', () => {
+  it('does not balance two stores that differ by two leaders', () => {
     assert.equal(ask(holding(12), holding(10), 0, 0).shouldBalance, false);
     assert.equal(ask(holding(13), holding(10), 0, 0).shouldBalance, true);
   });
-  it('counts what runs against a move, whichever way it goes', () => {
+  it('counts pending operators against a move, in either direction', () => {
     assert.deepEqual(ask(holding(13), holding(10), 1, -1), {
       ratio: 1,
       tolerance: 1,

@@ -15,7 +15,7 @@ describe('the heartbeat of a store', () => {
       [false, true],
     );
   });
-  it('that never came is down for ever', () => {
+  it('counts as down forever if it never arrived', () => {
     assert.equal(downTimeMs(store(1, '', { lastHeartbeatMs: null }), nowMs), Number.POSITIVE_INFINITY);
   });
 });
@@ -37,12 +37,12 @@ describe('low space', () => {
 });
 
 describe('what a store is', () => {
-  it('up while it prepares and serves', () => {
+  it('is up while it is preparing or serving', () => {
     const states: readonly NodeState[] = ['Preparing', 'Serving', 'Removing', 'Removed'];
     const up = states.filter((nodeState) => isUp(store(1, '', { nodeState })));
     assert.deepEqual(up, ['Preparing', 'Serving']);
   });
-  it('slow from a score of 80', () => {
+  it('is slow from a score of 80', () => {
     assert.deepEqual(
       [79, 80].map((slowScore) => isSlow(store(1, '', { slowScore }))),
       [false, true],
@@ -66,7 +66,7 @@ describe('what a store is', () => {
 });
 
 describe('labels', () => {
-  it('are found whatever the case of the key, the first of two', () => {
+  it('are found in any case of the key, and the first of two wins', () => {
     assert.equal(labelValue(store(1, 'Zone=a zone=b'), 'ZONE'), 'a');
     assert.equal(labelValue(store(1, 'Zone=a'), 'rack'), '');
   });
@@ -92,13 +92,12 @@ describe('labels', () => {
       assert.equal(matchesConstraints(store(1, labels), [{ key, op, values }]), expected);
     });
   }
-  it('of a store that is not known match nothing', () =>
-    assert.equal(matchesConstraints(undefined, []), false));
+  it('of an unknown store match nothing', () => assert.equal(matchesConstraints(undefined, []), false));
 });
 
 describe('the life of a store', () => {
   const four = [1, 2, 3, 4].map((id) => store(id));
-  it('ends by a request where enough others are left', () => {
+  it('can be ended by a removal only if enough other stores are left', () => {
     const ask = (stores: typeof four, id: number, evicting: readonly number[] = []) =>
       refusesRemoval(stores, id, config(), newestProfile, new Set(evicting));
     assert.equal(ask(four, 1), undefined);

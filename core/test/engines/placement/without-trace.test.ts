@@ -35,7 +35,7 @@ function assertSame(cluster: ClusterView, check: (view: ClusterView, choose: Cho
 const regions: fc.Arbitrary<readonly Region[]> = fc.array(drawn.regions, { minLength: 1, maxLength: 4 });
 
 describe('what nobody listens to is decided as what is traced', () => {
-  it('by rules', () => {
+  it('with placement rules', () => {
     fc.assert(
       fc.property(drawn.stores, drawn.rules, regions, fc.boolean(), (stores, rules, all, enableWitness) => {
         const cluster = view(stores, rules, config({ enableWitness }));
@@ -47,7 +47,7 @@ describe('what nobody listens to is decided as what is traced', () => {
     );
   });
 
-  it('for a Region whose copies cannot stand further apart', () => {
+  it('for a Region whose copies cannot be isolated further', () => {
     const cluster = view(
       [1, 2, 3, 4].map((id) => store(id, `zone=z${id}`)),
       [rule('default', { locationLabels: ['zone'] })],
@@ -55,7 +55,7 @@ describe('what nobody listens to is decided as what is traced', () => {
     assertSame(cluster, (view, choose) => checkRules({ view, region: region('1 2 3'), choose }));
   });
 
-  it('without rules', () => {
+  it('without placement rules', () => {
     fc.assert(
       fc.property(drawn.stores, regions, drawn.withoutRules, (stores, all, settings) => {
         const cluster = view(stores, [], config({}, settings));
@@ -67,7 +67,7 @@ describe('what nobody listens to is decided as what is traced', () => {
     );
   });
 
-  it('by the schedulers that balance', () => {
+  it('for the balancing schedulers', () => {
     const filled = fc.array(fc.constantFrom(0, 10, 40, 100), { minLength: 9, maxLength: 9 });
     fc.assert(
       fc.property(drawn.stores, filled, regions, fc.boolean(), (stores, counts, all, ofRegions) => {

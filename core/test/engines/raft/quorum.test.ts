@@ -35,13 +35,13 @@ describe('the committed index', () => {
     });
   }
 
-  it('is what counting every index gives', () => {
+  it('equals the result of counting every index', () => {
     fc.assert(
       fc.property(matches, (indexes) => assert.equal(majorityIndex(acksOf(indexes)), naive(acksOf(indexes)))),
     );
   });
 
-  it('of two halves is the smaller, whichever comes first, and a half doubled is itself', () => {
+  it('of a joint configuration is the smaller of both halves, in either order', () => {
     fc.assert(
       fc.property(matches, matches, (one, other) => {
         const [left, right] = [acksOf(one), acksOf(other, 11)];
@@ -105,7 +105,7 @@ describe('the index committed by groups', () => {
     });
   }
 
-  it('is never beyond the majority, and in two groups where it says so', () => {
+  it('never exceeds the majority’s index, and is in two groups if it is reported so', () => {
     const voters = fc.array(fc.tuple(fc.nat(9), fc.nat(3)), { minLength: 1, maxLength: 7 });
     fc.assert(
       fc.property(voters, (list) => {
@@ -120,7 +120,7 @@ describe('the index committed by groups', () => {
     );
   });
 
-  it('of two halves is the smaller, by groups only where both are', () => {
+  it('of a joint configuration is the smaller of both halves, and uses groups only if both do', () => {
     const groups = new Map([1, 2, 3, 11].map((id, at) => [id, at + 1]));
     const both = groupJointIndex(acksOf([9, 7, 5]), acksOf([6], 11), groups);
     assert.deepEqual(both, { index: 6, byGroups: false });

@@ -36,7 +36,7 @@ describe('reads', () => {
     });
   }
 
-  it('of a leader that has left a group of one ask that one', () => {
+  it('of a removed leader are confirmed by the only remaining voter', () => {
     const group = groupOf(2);
     group.elect(1);
     const node = group.node(1);
@@ -58,7 +58,7 @@ describe('reads', () => {
 });
 
 describe('a wish for a snapshot', () => {
-  it('is over when its node campaigns', () => {
+  it('is dropped when its node campaigns', () => {
     const group = groupOf(3, { random: () => 0 });
     group.elect(1);
     group.propose(1, 'a');

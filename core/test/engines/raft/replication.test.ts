@@ -45,7 +45,7 @@ describe('replication', () => {
     assert.deepEqual(commandsOf(group), ['ab', 'ab', 'ab', 'ab', 'ab']);
   });
 
-  it('counts no entry of an older term, but commits it with the first of its own', () => {
+  it('commits an entry of an older term only together with an entry of the current term', () => {
     const group = groupOf(3);
     group.elect(1);
     for (const id of [2, 3]) group.isolated.add(id);
@@ -63,7 +63,7 @@ describe('replication', () => {
     assert.deepEqual([stored(2), stored(3)], [1, 3]);
   });
 
-  it('throws away what a majority never had', () => {
+  it('discards entries that never reached a majority', () => {
     const group = groupOf(3);
     group.elect(1);
     group.isolated.add(1);
@@ -76,7 +76,7 @@ describe('replication', () => {
     assert.equal(group.state(1), 'Follower term 2 lead 2 last 3 committed 3');
   });
 
-  it('finds where the logs part in one exchange for each term', () => {
+  it('finds where the logs diverge in one exchange for each term', () => {
     const group = groupOf(3);
     group.elect(1);
     group.isolated.add(3);
@@ -90,7 +90,7 @@ describe('replication', () => {
     assert.deepEqual(commandsOf(group), ['abcdefgh', 'abcdefgh', 'abcdefgh']);
   });
 
-  it('keeps the window, and goes on after everything under way was lost', () => {
+  it('limits the messages in flight, and continues after all of them were lost', () => {
     const group = groupOf(3, { maxInflightMessages: 2 });
     group.elect(1);
     group.lost.add(MessageType.AppResp);
@@ -104,7 +104,7 @@ describe('replication', () => {
     assert.equal(peer?.inflightCount, 0);
   });
 
-  it('cuts appends to size, and gives up a window of bytes as well', () => {
+  it('limits the size of each append, and the bytes in flight', () => {
     const group = groupOf(2, { maxBytesPerMessage: 25, maxInflightBytes: 30 });
     group.elect(1);
     group.isolated.add(2);
@@ -154,7 +154,7 @@ describe('replication', () => {
 });
 
 describe('the TiKV profile', () => {
-  it('tells of a commit with the next append or heartbeat', () => {
+  it('announces a commit with the next append or heartbeat', () => {
     const group = groupOf(3, tikvSettings);
     group.elect(1);
     group.propose(1, 'a');
@@ -165,7 +165,7 @@ describe('the TiKV profile', () => {
     assert.deepEqual(commandsOf(group), ['ab', 'ab', 'ab']);
   });
 
-  it('sends proposals together that come together', () => {
+  it('batches proposals that arrive together', () => {
     const group = groupOf(3, tikvSettings);
     group.elect(1);
     group.propose(1, 'a');
@@ -176,7 +176,7 @@ describe('the TiKV profile', () => {
     assert.equal(group.node(2).log.lastIndex, 7);
   });
 
-  it('commits what two groups of stores have, while that is on', () => {
+  it('commits only entries that two groups of stores have, while group commit is on', () => {
     const group = groupOf(3, tikvSettings);
     group.elect(1);
     const node = group.node(1);
@@ -198,7 +198,7 @@ describe('the TiKV profile', () => {
 });
 
 describe('a ready', () => {
-  it('must be written before its messages leave where term, vote or entries are new', () => {
+  it('must be persisted before its messages are sent if term, vote or entries are new', () => {
     const { node, storage } = groupOf(1).member(1);
     assert.equal(hasReady(node), false);
     campaign(node);
@@ -213,7 +213,7 @@ describe('a ready', () => {
     assert.deepEqual([commit.mustSync, commit.hardState], [false, { term: 1, vote: 1, commit: 1 }]);
   });
 
-  it('lets nothing be applied that is not durable, where storage is asynchronous', () => {
+  it('applies only durable entries if storage is asynchronous', () => {
     const group = groupOf(1, { asyncStorageWrites: true });
     group.elect(1);
     const { node, storage } = group.member(1);
@@ -229,7 +229,7 @@ describe('a ready', () => {
     assert.equal(takeReady(node).committedEntries.length, 1);
   });
 
-  it('is advanced past before the next is taken', () => {
+  it('must be advanced before the next one is taken', () => {
     const { node } = groupOf(1).member(1);
     campaign(node);
     takeReady(node);
@@ -238,7 +238,7 @@ describe('a ready', () => {
     assert.equal(takeReady(node).entries.length, 1);
   });
 
-  it('comes with events for who wants to know', () => {
+  it('includes events for a listener', () => {
     const events: RaftEvent[] = [];
     const group = groupOf(1, { observer: (event) => events.push(event) });
     group.elect(1);

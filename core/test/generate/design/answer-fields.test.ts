@@ -10,7 +10,7 @@ const answer = (text: string, answers: Record<string, string> = {}) =>
   answerPlan({ path: 'shop.plan.yaml', text }, answers, { language: 'en' });
 
 describe('the answers beside the designs', () => {
-  it('show what the plan says, and change nothing until one is given', () => {
+  it('show the plan’s values, and change nothing until an answer is given', () => {
     const { fields = [], options } = answer(plain) ?? {};
     assert.deepEqual(
       fields.map(({ id, suggested: value }) => `${id}=${value}`),
@@ -97,7 +97,7 @@ describe('the answers beside the designs', () => {
       );
     });
 
-  it('have no switch for prices beside the user’s own machines', () => {
+  it('have no switch for prices if the plan lists its own machines', () => {
     const own = `${plain}catalogue: [{ name: m, cpu: 16, memory: 64 GiB, disk: 2 TB }]\n`;
     assert.equal(answer(own)?.fields[0]?.id, 'platform');
   });

@@ -139,7 +139,7 @@ describe('buying in steps', () => {
     assert.match(notesOf(growing), /Buy \d TiKV, .* now\. Add \d TiKV by month \d/);
   });
 
-  it('buys at once where nothing grows', () => {
+  it('buys everything at once if there is no growth', () => {
     const text = plan('data: 500 GB, qps: 20k');
     assert.equal(cheapest(text).purchases.length, 1);
     assert.doesNotMatch(notesOf(text), /Buy /);
@@ -171,7 +171,7 @@ describe('close reads', () => {
     assert.match(notesOf(plan(close, '', 'survive: host')), /does not use workload\.replicaRead/);
   });
 
-  it('are offered at the price of their design, and only where they pay', () => {
+  it('are offered at the price of their design, and only if they save money', () => {
     const offered = (qps: string) => {
       const wish = wishOf(plan(`data: 500 GB, qps: ${qps}`));
       const search = (own: Wish) => designNewCluster(own, [3]);
@@ -186,7 +186,7 @@ describe('close reads', () => {
     assert.doesNotMatch(offered('100'), /closest-replicas/);
   });
 
-  it('are the first way out of a missed budget', () => {
+  it('are the first suggestion if the budget is missed', () => {
     const budget = `survive: zone, budget: ${Math.ceil(cheapest(plan(close)).costPerMonth)} USD/month`;
     const { instead } = designed(plan('data: 500 GB, qps: 20k', '', budget)).result;
     assert.match(instead[0] ?? '', /^With `replicaRead: closest-replicas`, a design costs/);

@@ -43,7 +43,7 @@ describe('design of the whole order', () => {
     );
   });
 
-  it('buys monitoring no machine that is not listed for it', () => {
+  it('chooses only machines that are listed for monitoring', () => {
     const { of, result } = order(
       `${small}${catalogue}  - { name: general, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`,
     );
@@ -51,7 +51,7 @@ describe('design of the whole order', () => {
     assert.ok(result.notes.some((note) => note.startsWith('Monitoring shares')));
   });
 
-  it('passes over a TiDB whose disk cannot sort an index', () => {
+  it('skips a TiDB machine whose disk is too small to sort an index', () => {
     const machines = `${catalogue.replace('48 GiB,', '48 GiB, disk: 50 GB,')}  - { name: roomy, cpu: 16, memory: 48 GiB, disk: 200 GB, price: 450 USD/month, for: [tidb] }\n`;
     assert.equal(order(small + machines).of('tidb')?.machine, 'front');
     assert.equal(order(`workload: { data: 900 GB, qps: 1000 }\n${machines}`).of('tidb')?.machine, 'roomy');

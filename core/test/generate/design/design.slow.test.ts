@@ -28,7 +28,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 describe('design', function () {
   this.timeout(120_000);
 
-  it('warns on the first screen where PD falls behind with the Regions', () => {
+  it('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
     const { notes } = designSummary(result, { language: 'en', input: [] });
     assert.match(JSON.stringify(notes), /PD falls behind.*region-split-size` at 512 MiB/);
@@ -140,12 +140,12 @@ describe('design', function () {
       });
     }
 
-    it('gives the usual recovery beside the slowest', () => {
+    it('gives the usual recovery time beside the slowest', () => {
       const { summary } = designed(workload + objectives('rto: 1 s')).result;
       assert.match(summary, /takes up to \d+ s .* It usually takes \d+ s/);
     });
 
-    it('joins changes that help only together', () => {
+    it('combines changes that help only together', () => {
       const { instead } = designed(
         workload + objectives('budget: 10 USD/month') + twoZones + catalogue,
       ).result;
@@ -178,14 +178,14 @@ describe('design', function () {
       });
     }
 
-    it('leaves a cluster that is enough as it is, by its own plan', () => {
+    it('leaves a cluster unchanged if it is enough for its own plan', () => {
       const today = designed(workload + zone + catalogue).files;
       const { result, files } = designed(today[1]?.text ?? '', { from: today });
       assert.equal(result.outcome.headline, 'Today’s nodes meet the plan');
       assert.equal(files[0]?.text, today[0]?.text);
     });
 
-    it('has no design where more nodes cannot give the level', () => {
+    it('has no design if more nodes cannot reach the survival level', () => {
       const { result } = designed(more, { from: designed(workload + catalogue).files });
       assert.equal(result.ok, false);
       assert.match(result.instead.join(), /survive: host/);

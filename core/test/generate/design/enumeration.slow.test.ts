@@ -127,7 +127,7 @@ describe('the search of design', function () {
     }
   });
 
-  it('finds it with TiFlash, shared machines and racks too', () => {
+  it('finds that cost with TiFlash, shared machines and racks too', () => {
     for (const text of fc.sample(shapes, {
       numRuns: Number(process.env.RUNS ?? 8),
       seed: Number(process.env.SEED ?? 1),
@@ -137,7 +137,7 @@ describe('the search of design', function () {
     }
   });
 
-  it('finds in a large catalogue, with its bounds, the best of its machines taken one by one', () => {
+  it('finds the same best machine in a large catalogue as trying each machine alone', () => {
     const stores = [8, 16, 32].flatMap((cpu) =>
       [32, 64].flatMap((memory) => [0.5, 1, 2, 4].map((disk) => ({ cpu, memory, disk }))),
     );

@@ -46,7 +46,7 @@ describe('the futures of design', function () {
     });
   }
 
-  it('are missed more often where the plan is less sure', () => {
+  it('exceed the design more often if the plan is less certain', () => {
     const [sure = 0, unsure = 0] = ['4 TB', '{ low: 2 TB, mid: 4 TB, high: 8 TB }'].map(
       (data) => 1 - holdsOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12),
     );
@@ -61,7 +61,7 @@ describe('the futures of design', function () {
       result = answer.result;
     });
 
-    it('the recommended design costs more and holds more often', () => {
+    it('the recommended design costs more than the cheapest, and is enough more often', () => {
       const [first, second] = result.designs;
       assert.deepEqual(
         result.designs.map(({ name }) => name),
@@ -70,7 +70,7 @@ describe('the futures of design', function () {
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });
 
-    it('each was simulated, and has files of its own', () => {
+    it('each design was simulated, and has its own files', () => {
       assert.ok(result.designs.every(({ simulated }) => simulated !== null));
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
     });
@@ -82,7 +82,7 @@ describe('the futures of design', function () {
       assert.equal(result.designs[1]?.runsOut?.month, Math.min(...months));
     });
 
-    it('an objective costs the difference to the cheapest design without it', () => {
+    it('the cost of an objective is the difference to the cheapest design without it', () => {
       const without = cheapest(growing.replace(zone, '')).design.costPerMonth;
       const [cost] = result.objectiveCosts;
       assert.equal(cost?.costPerMonth, (result.designs[0]?.costPerMonth ?? 0) - without);
@@ -93,7 +93,7 @@ describe('the futures of design', function () {
       });
     });
 
-    it('a budget that only the cheapest meets leaves it alone', () => {
+    it('only the cheapest design is offered if no other meets the budget', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
       assert.deepEqual(answer.ok && answer.result.designs.map(({ name }) => name), ['cheapest']);

@@ -53,7 +53,7 @@ describe('the guesses of a design', () => {
     );
   });
 
-  it('fill three lines of the first screen', () => {
+  it('take three lines of the first screen, and the rest is folded', () => {
     const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
     const { notes, sections } = designSummary(result, { language: 'en', input: [] });
     assert.equal(notes.filter(({ text }) => text.startsWith('Guess')).length, 3);

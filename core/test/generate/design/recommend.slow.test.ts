@@ -34,7 +34,7 @@ const toy = store('toy', 'cpu: 4, memory: 16 GiB, disk: 1 TB', 50);
 describe('the recommended design', function () {
   this.timeout(120_000);
 
-  it('holds in 80 % of the futures, and where TiDB is traded no cheaper counts do', () => {
+  it('is enough in 80 % of the futures, unlike cheaper counts of TiKV and TiDB', () => {
     const { wish, cheapest, best } = searched(unsure + catalogue, true);
     assert.ok(holdsOf(cheapest.cluster, 12) < 0.8 && holdsOf(best.cluster, 12) >= 0.8);
     assert.ok(best.candidate);
@@ -52,7 +52,7 @@ describe('the recommended design', function () {
     }
   });
 
-  it('never gets cheaper where more is asked for, nor does the cheapest', () => {
+  it('never gets cheaper for higher requirements, and neither does the cheapest design', () => {
     const costs = (gigabytes: number, qps: number, level: string) => {
       const plan = `workload: { data: ${gigabytes} GB, qps: ${qps}k }\nobjectives: { survive: ${level} }\n`;
       const { cheapest, best } = searched(plan);
@@ -129,7 +129,7 @@ describe('the recommended design', function () {
     assert.match(instead.join(), /^With `catalogue: generic`/);
   });
 
-  it('keeps the budget, has no tick below 80 %, and names the budget that would do', () => {
+  it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
     assert.ok(holdsOf(traded.cluster, 12) >= 0.8);
@@ -151,13 +151,13 @@ describe('the recommended design', function () {
     assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
   });
 
-  it('prices an objective without subtracting unlike machines', () => {
+  it('gives the cost of an objective as a percentage if the machines differ', () => {
     const text = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
     const costs = toEnd(costingObjectives({ path: 'shop.plan.yaml', text }, { language: 'en' }));
     assert.match((costs.ok && costs.result[0]?.text) || '', /^Surviving a zone: other machines, \+\d+ %$/);
   });
 
-  it('does not exist beyond the timestamps of PD, but does for fewer queries', () => {
+  it('does not exist beyond PD’s limit of timestamps, but does for fewer queries', () => {
     const { ok, summary, instead } = designed('workload: { data: 1 TB, qps: 3000k }\n').result;
     assert.equal(ok, false);
     assert.match(summary, /of the timestamps that one PD leader gives/);

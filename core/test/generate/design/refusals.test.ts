@@ -32,7 +32,7 @@ const rows: readonly (readonly [plan: string, problem: RegExp, options?: Options
 ];
 
 describe('design refuses what it cannot use, at its line', () => {
-  it('an application outside of the sites', () => {
+  it('refuses an application outside of the sites', () => {
     const answer = ask('workload: { data: 1 TB, zone: d }\nsites: [{ zone: a }, { zone: b }]');
     assert.match(
       answer.ok ? '' : render(answer.problem, 'en'),

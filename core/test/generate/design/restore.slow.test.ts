@@ -14,7 +14,7 @@ catalogue:
 describe('a design with objectives.restore', function () {
   this.timeout(120_000);
 
-  it('has the stores for it, and the backups on its bill', () => {
+  it('has enough stores for the restore time, and the backups on its bill', () => {
     const [design] = designed(planWith('45 min')).result.designs;
     assert.equal(design?.nodes.find(({ component }) => component === 'tikv')?.count, 7);
     assert.equal(design.bill.find(({ what }) => what === 'backups')?.costPerMonth.mid, 240);

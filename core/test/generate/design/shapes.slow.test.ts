@@ -116,7 +116,7 @@ describe('the shapes of a design', function () {
     });
   }
 
-  it('says what sharing and a lower isolation level would change', () => {
+  it('says what shared machines and a lower isolation level would change', () => {
     const [loose, pd, stores] = cheapest('workload: { data: 30 TB, qps: 5k }\n').alternatives();
     assert.match(loose ?? '', /^Without `isolation-level: zone`: It takes \d+ machines for TiKV/);
     assert.match(pd ?? '', /^PD beside TiDB: It would save up to 1,000 USD a month/);

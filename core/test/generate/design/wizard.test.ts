@@ -11,13 +11,13 @@ const answers = {
 const ask = (given: Record<string, string>) => askWorkload(given, { language: 'en' });
 
 describe('the questions about a workload', () => {
-  it('come to a plan', () => {
+  it('produce a plan', () => {
     const plan =
       'workload:\n  data: 8TB\n  qps: 40k\n  growth: 30 %/year\n  qpsGrowth: 30 %/year\nobjectives:\n  survive: zone\n';
     assert.deepEqual(ask(answers), { wish: { platform: 'tiup', plan } });
   });
 
-  it('come in order, and take each of their choices', () => {
+  it('are asked in order, and accept each of their choices', () => {
     const given: Record<string, string> = {};
     for (let step = ask(given); 'question' in step; step = ask(given)) {
       const { id, choices, suggested } = step.question;
@@ -45,7 +45,7 @@ describe('the questions about a workload', () => {
     });
   }
 
-  it('go on with the machines for somebody who knows them', () => {
+  it('continue with the machines if the user knows their number', () => {
     const step = ask({ platform: 'tiup', 'workload.data': 'machines' });
     assert.deepEqual('question' in step && [step.question.id, step.question.step], ['machines', 3]);
   });

@@ -257,7 +257,7 @@ describe('PD’s leader in an import', () => {
       ]),
     )}Total nodes: 6\n`;
 
-  it('stays until newer output names another', () => {
+  it('is kept until newer output names another leader', () => {
     const folder = new Folder();
     const leaders = [led(2), replication, led(3)].map((text) => {
       assert.equal(folder.import(text), undefined);

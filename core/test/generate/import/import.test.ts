@@ -96,7 +96,7 @@ describe('what an import does not know is no error', () => {
 });
 
 describe('an import', () => {
-  it('tells survive where the Pods run', () => {
+  it('passes the locations of the Pods to survive', () => {
     const on = (component: ImportedNode['component'], machines: string[]) =>
       machines.map((machine, at) => node(component, `x-${component}-${at}`, { machine }));
     const zones = { n1: 'a', n2: 'a', n3: 'b', n4: 'c' };
@@ -120,7 +120,7 @@ describe('an import', () => {
     assert.deepEqual(byZone.sort(), ['a lost', 'b quorum', 'c quorum']);
   });
 
-  it('keeps names from outside as text', () => {
+  it('treats imported names as plain text', () => {
     const odd = 'no\n- host: x # "y"';
     const found = imported({
       nodes: [...servers, ...stores, node('tikv', 'd:20160', { state: odd, dataDir: `/${odd}` })],

@@ -291,7 +291,7 @@ describe('CLUSTER_HARDWARE of two TiKV on a machine with 32 physical cores', () 
   for (const [what, logical, wanted] of rows)
     it(what, () => assert.deepEqual(coresOf(instancesIn(hardware('cpu-logical-cores', logical))), wanted));
 
-  it('takes less memory than the neighbour’s as a limit', () => {
+  it('treats a smaller memory than the neighbour’s as a limit', () => {
     const all = instancesIn(hardware('capacity', [2 ** 37, 2 ** 35]));
     assert.deepEqual(
       all.map(({ resources }) => resources.memoryBytes?.value),
@@ -316,7 +316,7 @@ describe('a file that import does not read', () => {
   for (const [what, text, wanted] of rows)
     it(`names the way out for ${what}`, () => assert.match(refusalOf(text), wanted));
 
-  it('names it in an answer too', () => {
+  it('is also named in an answer', () => {
     const answer = survive([{ path: 'values.yaml', text: values }]);
     assert.match(JSON.stringify(answer), /helm get manifest/);
   });

@@ -39,7 +39,7 @@ describe('workloadLines', () => {
   ] as const)
     it(`gives the data of ${name}`, () => assert.deepEqual(gigabytes(planText(tables)), expected));
 
-  it('keeps names as text', () => {
+  it('treats names as plain text', () => {
     const names = [
       'no',
       '1e3',
@@ -58,7 +58,7 @@ describe('workloadLines', () => {
     );
   });
 
-  it('writes a plan that design takes, and design names the assumed factor', () => {
+  it('writes a plan that design accepts, and design names the assumed factor', () => {
     const { result } = designed(planText([innodb]));
     assert.ok(result.ok);
     assert.match(result.assumptions.join('\n'), /0\.85 × workload\.innodbSize/);

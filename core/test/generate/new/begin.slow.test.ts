@@ -55,7 +55,7 @@ describe('a new cluster', () => {
     }
   }
 
-  it('does so with many machines, too', () => {
+  it('is also valid with 11 to 60 machines', () => {
     const drawn = fc.record({
       platform: fc.constantFrom('tiup', 'kubernetes'),
       machines: fc.integer({ min: 11, max: 60 }).map(String),
@@ -69,7 +69,7 @@ describe('a new cluster', () => {
     );
   });
 
-  it('leaves nothing to order, also with the machines that it asks for', () => {
+  it('needs no more nodes, also with the number of machines that it asks for', () => {
     const drawn = fc.record({
       platform: fc.constantFrom('tiup', 'kubernetes'),
       machines: fc.integer({ min: 3, max: 40 }).map(String),
@@ -106,7 +106,7 @@ describe('a new cluster', () => {
     );
   });
 
-  it('comes of the suggested answers alone', () => {
+  it('can be created from the suggested answers alone', () => {
     const answers: Record<string, string> = {};
     const asked: string[] = [];
     for (;;) {
@@ -146,7 +146,7 @@ describe('a new cluster', () => {
     });
   }
 
-  it('is made with as many machines as it says are enough', () => {
+  it('can be created with the number of machines that it calls enough', () => {
     for (const platform of ['tiup', 'kubernetes']) {
       for (const zones of ['1', '3']) {
         const answers = { ...three, platform, zones, survive: 'machine', data: '20 TB' };
@@ -157,7 +157,7 @@ describe('a new cluster', () => {
     }
   });
 
-  it('stands on the machines and in the zones that were named', () => {
+  it('uses the given machines and zones', () => {
     const machines = 'db1.example.com, db2.example.com, db3.example.com';
     const made = begin({ ...three, machines, zones: 'a b c' });
     const text = 'files' in made ? made.files[0].text : '';
@@ -182,7 +182,7 @@ describe('a new cluster', () => {
     });
   }
 
-  it('speaks Chinese where the reader does, with the same settings', () => {
+  it('is written in Chinese for a Chinese reader, with the same settings', () => {
     const settings = (language: string) => {
       const made = begin(three, { language });
       return 'files' in made ? made.files.map(({ text }) => text.replace(/^ *#.*\n/gm, '')) : [];

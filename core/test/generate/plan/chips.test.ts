@@ -102,7 +102,7 @@ describe('a chip', () => {
       assert.ok(chipsIn(result.files).every((one) => one.label !== label));
     });
 
-  it('writes no table whose size is unknown, since it would stand for all the data', () => {
+  it('writes no table of unknown size, because that table would count as all the data', () => {
     const plan = 'workload: { data: 1 TB }\n';
     const given = { [tiflash]: 'unknown' };
     assert.equal(answered(planned(plan, 'all components'), tiflash, given).text, plan);
@@ -110,7 +110,7 @@ describe('a chip', () => {
 });
 
 describe('the zones of PD and TiDB, where all machines are in one subnet', () => {
-  it('take one answer if each component has its machines in the zones in turn', () => {
+  it('need only one answer if each component’s machines alternate between the zones', () => {
     const files = pasted['one subnet']();
     const { text } = answered(files, 'hosts', { hosts: 'in-turn' });
     assert.deepEqual(

@@ -68,7 +68,7 @@ describe('the draft of a plan', () => {
       findings.map(({ code, severity, message }) => `${path} ${severity} ${code} ${message}`),
     );
 
-  it('brings no finding to any sample or wrong example of a rule', () => {
+  it('adds no finding to any sample or to the wrong example of any rule', () => {
     let made = 0;
     for (const { name, files } of [...samples, ...examples]) {
       const plans = drafts(files);

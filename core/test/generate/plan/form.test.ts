@@ -125,7 +125,7 @@ describe('the form for sizing', () => {
     prices: 'aws',
   };
 
-  it('shows what it has written when it opens again, and the plan has no finding', () => {
+  it('shows the saved values when it opens again, and the plan has no finding', () => {
     const first = filled('', whole);
     const again = filled(first.text, {});
     const shown = Object.fromEntries(Object.keys(whole).map((id) => [id, again.field(id)?.suggested]));

@@ -33,7 +33,7 @@ describe('the hardware of a plan on a cluster', () => {
     resources.diskBytes?.value,
   ]);
 
-  it('is the machine’s, else its component’s, else the default, and never more than the process may take', () => {
+  it('comes from the machine, else the component, else the default, and never exceeds the process’s limit', () => {
     assert.deepEqual(resources, [
       ['pd', 8, 16, undefined],
       ['tidb', 8, 32, undefined],

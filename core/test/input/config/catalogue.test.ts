@@ -42,7 +42,7 @@ describe('the catalogue of configuration keys', () => {
     assert.equal(configKey('tiflash-learner', 'raftstore.apply-pool-size')?.type, 'int');
   });
 
-  it('tells what a hover needs', () => {
+  it('has the facts that a hover needs', () => {
     const help = configHelp('tikv', 'raftstore.raft-max-inflight-msgs', 'v8.5.7');
     assert.equal(help?.bounds?.en, '1 … 16384');
     assert.equal(help?.presence, 'present');

@@ -16,7 +16,7 @@ function findingsOf(text: string, path = 'a.yaml'): readonly Finding[] {
 }
 
 describe('what the readers report', () => {
-  it('has one description each, and none is a rule’s', () => {
+  it('has one description for each code, and shares no code with a rule', () => {
     const codes = [...readerCodes, ...catalogue].map(({ code }) => code);
     assert.deepEqual([...new Set(codes)], codes);
   });

@@ -7,7 +7,7 @@ import { documented } from '#core/rules/documented';
 import { pagesOf } from '../../examples/pages';
 
 describe('a look before parsing', () => {
-  it('lets every file of ours pass', () => {
+  it('accepts every file that Regionwise can read', () => {
     const texts = pagesOf(documented).flatMap(({ example: { path, bad, good } }) => [
       { path, text: bad },
       { path, text: good },
@@ -21,7 +21,7 @@ describe('a look before parsing', () => {
     assert.ok(mayBeOurs('topology.plan.yaml', 'version: v8.5.0\n'));
   });
 
-  it('spares others the parsing', () => {
+  it('rejects unrelated files without parsing them', () => {
     const others = [
       'name: build\non: [push]\njobs: { test: { runs-on: ubuntu-latest } }\n',
       'openapi: 3.1.0\npaths: {}\n',

@@ -38,7 +38,7 @@ describe('kubectl get -o json', () => {
     );
   });
 
-  it('refuses a list that breaks off, and does not know other Pods', () => {
+  it('refuses a truncated list, and ignores unrelated Pods', () => {
     assert.equal(readPasted(list(pod(running)).slice(0, -40))?.ok, false);
     assert.equal(readPasted(list(pod(running, { name: 'nginx' }), null, 7)), undefined);
   });

@@ -117,7 +117,7 @@ describe('measuring with Prometheus', () => {
     });
   }
 
-  it('drops samples that are not numbers, and takes nothing else for a reply', () => {
+  it('drops samples that are not numbers, and refuses text that is not a reply', () => {
     const result = [
       {
         metric: {},

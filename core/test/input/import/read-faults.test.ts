@@ -89,7 +89,7 @@ describe('pasted output with a fault', () => {
       assert.deepEqual([readPasted(text), looksPasted(text)], [undefined, false]));
   }
 
-  it('never throws where a piece is cut out, and places its problem in the text', () => {
+  it('never throws if a piece is missing, and reports a position inside the text', () => {
     const wrapped = Object.values(wrappings).flatMap((wrap) => [stores, info, created].map(wrap));
     const texts = fc.array(fc.constantFrom(shown, shownJson, pods(['c-pd-0']), ...wrapped), {
       minLength: 1,
@@ -106,7 +106,7 @@ describe('pasted output with a fault', () => {
     );
   });
 
-  it('gives all nodes or none, wherever output with a closing line breaks off', () => {
+  it('returns all nodes or none, wherever output with a closing line is truncated', () => {
     for (const whole of [shown, shownJson, box(stores), query + vertical(stores)]) {
       for (let length = 0; length < whole.length; length++) {
         const text = whole.slice(0, length);

@@ -40,7 +40,7 @@ describe('the classes of change', () => {
     });
   }
 
-  it('what TiKV remembers on its disk cannot change, but for the size of Regions', () => {
+  it('settings that TiKV stores on its disk cannot change, except the Region size', () => {
     const free = [...configKeys('tikv').values()].filter(
       ({ key, sticky }) => sticky && settingClass('tikv', key)?.how !== 'never',
     );
@@ -50,13 +50,13 @@ describe('the classes of change', () => {
     );
   });
 
-  it('every field of TiUP has one', () => {
+  it('every field of TiUP has a class', () => {
     const sections = [global, monitored, componentVersions, componentSources, ...serverSections];
     const open = sections.flatMap(({ name, fields }) => fields.filter((one) => !fieldClass(name, one)));
     assert.deepEqual(open, []);
   });
 
-  it('every field of TiDB Operator’s clusters and groups has one', () => {
+  it('every field of TiDB Operator’s clusters and groups has a class', () => {
     const below = (schema: Schema | undefined, ...path: string[]) =>
       path.reduce(
         (at, key) => (at?.fields?.[key] === undefined ? undefined : schemaRow(at.fields[key])),

@@ -5,7 +5,7 @@ import { meaningOf } from '#core/input/schemas/tiup/meanings';
 import { serverSections } from '#core/input/schemas/tiup/topology';
 
 describe('the meanings of fields', () => {
-  it('are there for every field of every section, in both languages', () => {
+  it('exist for every field of every section, in both languages', () => {
     const lacking = [global, monitored, ...serverSections].flatMap(({ name: section, fields }) =>
       fields
         .filter(({ name }) => {

@@ -91,7 +91,7 @@ describe('what takes memory', () => {
       assert.ok(limitBytes !== null && neededBytes.mid < limitBytes && neededBytes.high >= limitBytes);
     });
 
-  it('never falls with more load, and rises with the machine only by the caches that follow it', () => {
+  it('never falls with more load, and grows with the machine only through the caches sized by it', () => {
     const load = fc.record({
       qps: fc.integer({ min: 1, max: 50_000 }),
       connections: fc.integer({ min: 1, max: 20_000 }),

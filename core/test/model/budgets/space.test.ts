@@ -131,7 +131,7 @@ describe('the space budget of a store', () => {
     );
   });
 
-  it('takes the neighbours off the disk in the count of stores and in check', () => {
+  it('subtracts other components on the disk, both in the count of stores and in check', () => {
     const answers = (tidb: readonly string[]) => {
       const files = [
         { path: 'a.yaml', text: exampleTopology({ tidb, pd: ['10.0.9.1'] }) },

@@ -102,7 +102,7 @@ describe('the busiest node', () => {
     });
   }
 
-  it('is as full as when PD’s own rules place the Regions one by one', () => {
+  it('is as full as when PD’s checkers place the Regions one by one', () => {
     const zones = fc.array(fc.integer({ min: 2, max: 6 }), { minLength: 3, maxLength: 5 });
     const shapes = fc.record({
       tikv: zones,
@@ -196,7 +196,7 @@ describe('the nodes to add', () => {
     assert.deepEqual(needsOf(stores.split('\n').reverse()), needsOf(stores.split('\n')));
   });
 
-  it('are refused where no number is enough', () => {
+  it('are refused if no number is enough', () => {
     const files = filesOf(six, 'workload: { data: 6 TB }').map((file) => ({
       ...file,
       text: file.text.replace('disk: 1 TB', 'disk: 10 GB'),

@@ -30,10 +30,10 @@ describe('versions of PD', () => {
     });
   }
 
-  it('knows the releases that treat surplus peers as the newest does', () => {
+  it('lists the releases that treat surplus peers as the newest does', () => {
     const told = 'v6.5.6 v6.5.7 v7.1.3 v7.1.4 v7.5.0 v7.5.1 v8.5.7'.split(' ').filter(repairsSurplusAsNow);
     assert.deepEqual(told, ['v6.5.7', 'v7.1.4', 'v7.5.1', 'v8.5.7']);
   });
 
-  it('takes what is no version for the newest', () => assert.ok(knowsHaltScheduling('nightly')));
+  it('treats a name such as nightly as the newest version', () => assert.ok(knowsHaltScheduling('nightly')));
 });

@@ -56,7 +56,7 @@ describe('the state of a failure', () => {
 });
 
 describe('the summary of a level', () => {
-  it('has the worst of one and of two, and counts what interrupts service', () => {
+  it('has the worst single and double failure, and counts the failures that interrupt service', () => {
     const pair = { domains: ['zone=z1', 'zone=z2'] };
     const { one, two } = levelSummary({
       level: 'zone',
@@ -73,7 +73,7 @@ describe('the summary of a level', () => {
     assert.deepEqual([two?.state, two?.example.unavailable, two?.count, two?.bad], ['partial', 0.4, 6, 5]);
   });
 
-  it('says nothing of what cannot happen', () => {
+  it('has no double failure for a level with one domain', () => {
     const { one, two } = levelSummary({ level: 'zone', count: 1, failures: [failure({})] });
     assert.equal(one?.count, 1);
     assert.equal(two, undefined);

@@ -23,7 +23,7 @@ function drawn(text: string): string[] {
 const head = 'server_configs:\n  pd:\n    replication.location-labels: ';
 
 describe('the topology to be drawn', () => {
-  it('nests labels, joins a host with its machine, and sets aside what has no place', () => {
+  it('nests labels, merges a host with its machine, and lists instances without a location separately', () => {
     const text = `${head}[zone, host]
 pd_servers:
   - host: 10.0.0.1
@@ -50,7 +50,7 @@ monitoring_servers:
     ]);
   });
 
-  it('knows machines alone where there are no labels', () => {
+  it('has only machines if there are no labels', () => {
     const text = `pd_servers:
   - host: 10.0.0.1
 tikv_servers:
@@ -66,7 +66,7 @@ tidb_servers:
     ]);
   });
 
-  it('takes a machine without a label for a place of its own where labels name machines alone', () => {
+  it('draws an unlabelled machine beside the hosts if labels name only hosts', () => {
     const text = `${head}[host]
 pd_servers:
   - host: 10.0.0.9

@@ -22,7 +22,7 @@ describe('the width of a text in a terminal', () => {
     it(`${JSON.stringify(text)}: ${columns}`, () => assert.equal(width(text), columns));
   }
 
-  it('agrees with string-width where it takes the short cut', () => {
+  it('agrees with string-width on its fast path', () => {
     // A regular expression of string-width is slow, so only `npm run test:all` tries every character.
     const step = isExhaustive ? 1 : 41;
     const texts = Array.from({ length: 0x10000 / step }, (_, at) => String.fromCharCode(at * step));

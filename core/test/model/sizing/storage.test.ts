@@ -139,7 +139,7 @@ describe('TiFlash', () => {
     assert.equal(sized(plan).needs.find(({ component }) => component === 'tiflash')?.count.mid, 3);
   });
 
-  it('compresses whatever TiKV does', () => {
+  it('has the same size whatever TiKV’s compression is', () => {
     near(
       value(
         sized(plan, 'tikv: { rocksdb.defaultcf.bottommost-level-compression: "no" }'),

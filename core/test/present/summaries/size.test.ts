@@ -42,7 +42,7 @@ describe('the first screen of size', () => {
     });
   }
 
-  it('sets the usual rules beside our figures, with the reason', () => {
+  it('shows the usual rules of thumb beside the calculated figures, with the reason', () => {
     const [storage, memory] = summaryOf(`workload: { data: 10 TB }\n${hardware}`, cache).figures;
     assert.match(storage?.text ?? '', /^10 TB × 3 replicas × 0\.4\d+ = 13\.\d TB today$/);
     assert.match(storage?.note ?? '', /1\.8 gives 54 TB.+compression to 40 %$/);
@@ -57,7 +57,7 @@ describe('the first screen of size', () => {
     assert.match(`${storage?.text} (${storage?.note})`, /= 1\.2 TB today \(measured.+1\.8 gives 5\.4 TB\)$/);
   });
 
-  it('has lines for S3 and hot data where there are such', () => {
+  it('has lines for S3 and hot data if the cluster has them', () => {
     const plan = `workload: { hotData: 10 %, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware}`;
     const labels = summaryOf(plan, onS3).figures.map(({ label }) => label);
     assert.deepEqual(labels, ['Storage', 'TiKV memory', 'S3', 'Hot data']);

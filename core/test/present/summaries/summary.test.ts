@@ -90,7 +90,7 @@ describe('the summary of survive', () => {
 });
 
 describe('the headline of survive', () => {
-  it('has a share that the table has too, where a store is less than its machine', () => {
+  it('gives a share that is also in the table, if a machine has several stores', () => {
     const tikv = twoPerMachine((machine, port) => [`data_dir: /d${port}`, withLabels(`host: h${machine}`)]);
     const files = [{ path: 'shop.yaml', text: exampleTopology({ levels: 'host', tikv }) }];
     const result = resultOf(survive(files, { down: ['store=10.0.1.1:20160'] }));
@@ -133,7 +133,7 @@ describe('the summary of simulate', () => {
 });
 
 describe('a missed goal for the recovery', () => {
-  it('has one time, in the headline and in the figure', () => {
+  it('has the same time in the headline and in the figure', () => {
     const files = filesOf({ plan: 'workload: { data: 10 GB }\nobjectives: { rto: 5 s }' });
     const { outcome, figures } = simulateSummary(resultOf(simulate(files, { fail: 'zone=z3' })), {
       language,

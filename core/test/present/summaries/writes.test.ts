@@ -16,7 +16,7 @@ function figuresOf(result: SimulateResult): string[] {
 }
 
 describe('the summary of a simulation with writes', () => {
-  it('leaves out the downtime, the repair and the Regions where they have nothing to say', () => {
+  it('omits the downtime, the repair and the Regions if they do not apply', () => {
     assert.deepEqual(figuresOf(writtenResult(anHour)), [
       'Writes accepted | 100 % | 36 GB, at up to 10 MB/s',
       'Hottest store | 25 % of the writes | an even share is 25 %',

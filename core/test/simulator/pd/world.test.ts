@@ -21,7 +21,7 @@ function worldOf(): { readonly world: World; readonly stores: readonly number[] 
 }
 
 describe('the cluster while a failure is played', () => {
-  it('shows schedulers each Region as it is now, from the first change on', () => {
+  it('shows schedulers the current state of each Region, from the first change on', () => {
     const { world, stores } = worldOf();
     const drawn = world.drawn((equals) => equals[0]);
     for (const region of [...world.regions]) {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { Curve } from '#core/simulator/simulation/curve';
 
 describe('the curve of a play', () => {
-  it('ends with what is there at the end, also where the last copy arrives later than it was sent', () => {
+  it('ends with the final state, also if the last copy arrives later than it was sent', () => {
     const curve = new Curve<{ underReplicated: number }>();
     const at = (underReplicated: number) => () => ({ underReplicated, usedBytes: [] });
     curve.offer(5000, at(3));
@@ -16,7 +16,7 @@ describe('the curve of a play', () => {
     ]);
   });
 
-  it('takes what it learns late into all later samples, and ends with the end even where that is pinned', () => {
+  it('applies a late correction to all later samples, and ends with the final state even if that time is pinned', () => {
     const curve = new Curve<{ copies: number }>();
     curve.offer(1000, () => ({ copies: 1 }));
     curve.offer(5000, () => ({ copies: 2 }));

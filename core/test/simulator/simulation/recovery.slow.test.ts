@@ -111,7 +111,7 @@ describe('unsafe recovery', () => {
     });
   }
 
-  it('succeeds at a second try that names the rest', () => {
+  it('succeeds at a second attempt that names the remaining stores', () => {
     const { operations, unavailable } = play(
       threeZones,
       fail(two),
@@ -125,7 +125,7 @@ describe('unsafe recovery', () => {
     assert.equal(unavailable.at(-1)?.share, 0);
   });
 
-  it('never takes a store back', () => {
+  it('never lets a removed store rejoin', () => {
     const result = play(threeZones, fail(two, 'power'), recover(two), `12 min, heal: "${two}"`);
     assert.equal(result.healsMs, undefined);
     assert.ok(result.events.some(({ what }) => /PD refuses the Tombstone/.test(what)));

@@ -130,7 +130,7 @@ describe('a restart as TiUP does it', () => {
     assert.ok((leaders(evict, `5 min, ${restart}`) ?? 0) > 50);
   });
 
-  it('is what a new version takes, once', () => {
+  it('happens once for a new version, and not when the same file is applied again', () => {
     const apply = 'do: apply, topology: newer.yaml';
     const [first, second] = play([`0 s, ${apply}`, `1 h, ${apply}`]).operations;
     assert.ok((first?.endsMs ?? 0) > 5 * minute, JSON.stringify(first));
@@ -272,7 +272,7 @@ describe('a disk', () => {
   const minutesOf = ({ events }: SimulateResult, text: string) =>
     events.filter(({ what }) => what.includes(text)).map(({ tMs }) => tMs / minute);
 
-  it('that is full takes writes again once storage.reserve-space is free', () => {
+  it('accepts writes again after being full once storage.reserve-space is free', () => {
     const [none = 0, usual = 0, large = 0] = ['0MB', '5GB', '15GB'].flatMap((size) => {
       const topology = zoned(3, 3).replace('  pd:', `  tikv: { storage.reserve-space: ${size} }\n  pd:`);
       return minutesOf(play([`0 s, fail: ${store}, how: fullDisk`], '', topology), 'writes again');

@@ -125,7 +125,7 @@ describe('DR auto-sync under writes', () => {
     );
   });
 
-  it('blocks the last Region of a table as a whole, or not at all', () => {
+  it('blocks all writes to the last Region of a table, or none', () => {
     const written = ['z3h1', 'z3h2'].map((host) => {
       const events = ['0 s, do: write, table: t, rate: 1 MB/s, for: 1 min', `0 s, fail: host=${host}`];
       return play(events, 'until: 1 min', plan, twoSites).series?.[0]?.written;

@@ -17,7 +17,7 @@ describe('a Region that grows evenly', () => {
     it(`is ${regions} at ${size} times the split size`, () =>
       assert.equal(wavesOf(size, 1.5).regions, regions));
 
-  it('splits as one that is followed Region by Region', () => {
+  it('splits as in a simulation of each single Region', () => {
     for (let size = 0.9; size < 3000; size *= 1.37) {
       const { regions, untilNext } = wavesOf(size, 1.5);
       assert.equal(regions, leaves(size).length, `at ${size}`);

@@ -81,14 +81,14 @@ describe('what limits writes', () => {
     });
   }
 
-  it('names the gain of AUTO_RANDOM that a simulation with it has', () => {
+  it('names the same gain for AUTO_RANDOM as a simulation with AUTO_RANDOM', () => {
     const { verdict } = simulated({ workload: table('primary: auto_increment'), scenario: load('50 MB/s') });
     assert.match(verdict.next[0]?.title ?? '', /accepts 1[78]\d GB instead of 90 GB/);
   });
 });
 
 describe('Regions', () => {
-  it('are left behind a rising key, one for each split size', () => {
+  it('split off a sequential key, one for each split size of data', () => {
     const { splits, series } = simulated({
       workload: table('primary: sequential'),
       scenario: load('2 MB/s', '10 h'),

@@ -8,7 +8,7 @@ describe('import FILE --update', () => {
   const desk = new Desk();
   after(() => desk.clear());
 
-  it('adds to an earlier import, and to nothing else', () => {
+  it('extends an earlier import, and refuses the output of another cluster', () => {
     const read = (path: string) => readFileSync(join(desk.folder, 'prod', path), 'utf8');
     const add = (file: string) => desk.run(['import', file, '--output', 'prod', '--update']);
     desk.write({

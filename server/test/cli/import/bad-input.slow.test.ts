@@ -85,7 +85,7 @@ describe('import of bad input', () => {
     });
   }
 
-  it('writes no password of PD’s replies, nor of the same as files', async () => {
+  it('writes no password from PD’s replies, live or saved as files', async () => {
     const pd = madeUpPd(4);
     const { code, out, err } = await importFrom('pd', (request, response) => {
       const { body = '' } = pd(request, response) ?? {};

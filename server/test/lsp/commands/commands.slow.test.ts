@@ -76,7 +76,7 @@ describe('language server: its commands', () => {
     assert.equal(await offered({ runsCommands: true }), undefined);
   });
 
-  it('are those of the lenses', async () => {
+  it('are the commands that the lenses use', async () => {
     await start(true);
     const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', client.open(healthy));
     const resolved = await Promise.all(
@@ -101,7 +101,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(told, []);
   });
 
-  it('play a scenario from its lens, and a usual one from that of the topology', async () => {
+  it('simulate a scenario from its lens, and a built-in scenario from the topology’s lens', async () => {
     await start(true);
     const topology = client.openAt('file:///c/topology.yaml', healthy);
     const scenario = client.openAt(
@@ -126,7 +126,7 @@ describe('language server: its commands', () => {
     assert.match(told.join(), /Operations: done after/);
   });
 
-  it('say where a page is that the client cannot open', async () => {
+  it('print the location of a page that the client cannot open', async () => {
     await start(false);
     await run('showReport', client.open(healthy));
     await run('explainRule', 'labels/value-slip');
@@ -138,7 +138,7 @@ describe('language server: its commands', () => {
     for (const path of paths) rmSync(dirname(path), { recursive: true, force: true });
   });
 
-  it('ask what fails, and say what comes of it', async () => {
+  it('ask what fails, and show the outcome', async () => {
     await start(true);
     const uri = client.open(healthy);
     answers = ['Zones', 'Zone z3'];
@@ -181,7 +181,7 @@ describe('language server: its commands', () => {
     assert.match(asked.at(-1)?.[0] ?? '', /^进程崩溃 · /);
   });
 
-  it('say why they cannot go on', async () => {
+  it('say why they cannot continue', async () => {
     await start(true);
     const part = client.openAt('file:///part/scale-out.yaml', 'tikv_servers: [{ host: 10.1.1.13 }]\n');
     const orphan = client.openAt('file:///orphan/a.plan.yaml', 'workload: { data: 10 GB }\n');
@@ -233,13 +233,13 @@ describe('language server: its commands', () => {
     assert.deepEqual(told, ['Open an empty topology.yaml first.']);
   });
 
-  it('do nothing where the reader chooses nothing', async () => {
+  it('do nothing if the user chooses nothing', async () => {
     await start(true);
     await run('simulateFailure', client.open(healthy));
     assert.deepEqual([told, shown], [[], []]);
   });
 
-  it('ask for the file and the rule that nobody named', async () => {
+  it('ask for the file and the rule if the arguments lack them', async () => {
     await start(true);
     client.openAt('file:///c/one.yaml', healthy);
     client.openAt('file:///c/two.yaml', misspelt);

@@ -14,7 +14,7 @@ describe('language server: diagnostics', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('tells a mistake with its place, code, page and fix, for the version that has it', async () => {
+  it('reports a mistake with its position, code, page and fix, for the document version that has it', async () => {
     const uri = client.open(misspelt);
     const all = await client.diagnostics(uri, 1);
     assert.deepEqual(mistakes(all), ['11:4-8 error tiup/unknown-field']);
@@ -24,7 +24,7 @@ describe('language server: diagnostics', () => {
     assert.equal(found.source, 'regionwise');
   });
 
-  it('leads to the page of a rule, and to the other places that are part of it', async () => {
+  it('links to the page of a rule, and to the related positions', async () => {
     const uri = client.open(slip);
     const found = (await client.diagnostics(uri, 1)).find(({ code }) => code === 'labels/value-slip');
     assert.ok(found !== undefined);
@@ -68,7 +68,7 @@ describe('language server: diagnostics', () => {
     assert.deepEqual(mistakes(await client.diagnostics(uri, 4)), []);
   });
 
-  it('answers edits that came together once, for the last of them', async () => {
+  it('answers a burst of edits once, for the last edit', async () => {
     const uri = client.open(healthy);
     await client.diagnostics(uri, 1);
     const at = { line: 10, character: 19 };
@@ -80,7 +80,7 @@ describe('language server: diagnostics', () => {
     assert.ok(versions.length < 5, `published for ${versions}`);
   });
 
-  it('keeps the other marks while the grammar is hurt', async () => {
+  it('keeps the other diagnostics during a syntax error', async () => {
     const uri = client.open(misspelt);
     await client.diagnostics(uri, 1);
     client.edit(uri, 'location-labels: [zone', 'location-labels: "[zone');
@@ -94,7 +94,7 @@ describe('language server: diagnostics', () => {
     assert.deepEqual(mistakes(await client.diagnostics(uri, 3)), ['11:4-8 error tiup/unknown-field']);
   });
 
-  it('never mentions a file that is none of ours', async () => {
+  it('reports nothing for an unrelated file', async () => {
     const other = client.open(foreign, 'build.yaml');
     client.edit(other, 'make test', 'make all');
     const uri = client.open(healthy);
@@ -104,7 +104,7 @@ describe('language server: diagnostics', () => {
     assert.deepEqual([...new Set(client.status.map((one) => one.uri))], [uri]);
   });
 
-  it('takes its marks back when a file is closed, or is no topology any more', async () => {
+  it('clears its diagnostics when a file is closed, or is no longer a topology', async () => {
     const uri = client.open(misspelt);
     await client.diagnostics(uri, 1);
     const end = { line: 99, character: 0 };
@@ -133,7 +133,7 @@ describe('language server: diagnostics', () => {
     await client.until(() => together().map(line).includes(missing) || undefined);
   });
 
-  it('speaks the language of the settings, also when they change', async () => {
+  it('uses the language of the settings, also when they change', async () => {
     client.settings = { language: 'zh-cn' };
     const uri = client.open(misspelt);
     const chinese = () =>
@@ -166,7 +166,7 @@ describe('language server: pulled diagnostics', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('are the same, and nothing is pushed beside them', async () => {
+  it('equal the pushed diagnostics, and nothing is pushed as well', async () => {
     const client = await LanguageClient.ready({ pull: true });
     const uri = client.open(misspelt);
     assert.deepEqual(mistakes((await client.pull(uri)).items), ['11:4-8 error tiup/unknown-field']);

@@ -4,7 +4,7 @@ import { healthy } from '../topologies';
 
 /** What the editor's status says of a file. */
 describe('language server: status', () => {
-  it('tells what is read with a topology', async () => {
+  it('lists the files that are read with a topology', async () => {
     const uri = 'file:///clusters/a/topology.yaml';
     const plan = 'file:///clusters/a/topology.plan.yaml';
     const client = await LanguageClient.ready({ files: new Map([[plan, 'workload:\n  data: 1 TB\n']]) });

@@ -10,7 +10,7 @@ const text = fc
 const edits = fc.array(fc.record({ from: fc.nat(60), length: fc.nat(6), text }), { maxLength: 4 });
 
 describe('carrying a range through edits', () => {
-  it('ends where counting offsets does', () => {
+  it('gives the same range as counting offsets', () => {
     fc.assert(
       fc.property(text, fc.nat(60), fc.nat(6), edits, (before, at, length, changes) => {
         const document = TextDocument.create('x:', 'yaml', 1, before);
@@ -36,7 +36,7 @@ describe('carrying a range through edits', () => {
     );
   });
 
-  it('gives up where the whole text is replaced', () => {
+  it('gives up if the whole text is replaced', () => {
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
     assert.equal(carry(range, [{ text: 'new' }]), undefined);
   });

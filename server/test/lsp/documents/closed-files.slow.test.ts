@@ -57,7 +57,7 @@ describe('language server: closed files on a disk', () => {
   });
   afterEach(() => desk.clear());
 
-  it('give a tick where all can be read', async () => {
+  it('give a tick if all can be read', async () => {
     assert.match((await lensTitles(open()))[0] ?? '', /^✓/);
   });
 
@@ -86,7 +86,7 @@ describe('language server: closed files on a disk', () => {
     });
   }
 
-  it('take the tick from the lenses of the plan too', async () => {
+  it('also remove the tick from the plan’s lenses if one cannot be read', async () => {
     desk.write({ 'topology.yaml': healthy, [dump]: '' });
     assert.deepEqual(
       new Set(await lensTitles(open(planText, plan))),
@@ -188,7 +188,7 @@ describe('language server: a closed plan that changes without a word from the cl
     });
   }
 
-  it('gets a quick fix at its new lines, also where it changed after the fix was offered', async () => {
+  it('gets a quick fix at its new lines, also if it changed after the fix was offered', async () => {
     files.set(planUri, planText.replace('10.1.3.1: { labels: { zone: z3 } }', '10.1.3.1: { cpu: 8 }'));
     client.openAt(uri, healthy);
     const whole = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };

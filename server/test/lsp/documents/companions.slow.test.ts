@@ -49,7 +49,7 @@ describe('language server: files beside a document', () => {
     void client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
   };
 
-  it('are asked for by fixed names, and not for a file that is none of ours', async () => {
+  it('are requested by fixed names, and not for an unrelated file', async () => {
     const scaled = client.openAt(
       'file:///c/new/scale%20out.yaml',
       scaleOut.replace('topology.yaml', '../base%20of.yaml'),
@@ -73,7 +73,7 @@ describe('language server: files beside a document', () => {
     ]);
   });
 
-  it('change what a topology says when they appear, change and go', async () => {
+  it('update the topology’s diagnostics when they are created, changed and deleted', async () => {
     const uri = client.openAt('file:///c/topology.yaml', healthy);
     const beside = 'file:///c/topology.plan.yaml';
     await told(uri, unknownZones);
@@ -87,7 +87,7 @@ describe('language server: files beside a document', () => {
     await told(uri, unknownZones);
   });
 
-  it('are the dumps of the running cluster, in the folder `state`', async () => {
+  it('include the dumps of the running cluster, in the folder `state`', async () => {
     const uri = client.openAt('file:///c/topology.yaml', healthy);
     const drift = /warning state\/drift-setting/;
     await until(uri, (lines) => !lines.some((one) => drift.test(one)));
@@ -97,7 +97,7 @@ describe('language server: files beside a document', () => {
     await until(uri, (lines) => !lines.some((one) => drift.test(one)));
   });
 
-  it('yield to the editor where they are open', async () => {
+  it('are read from the editor if they are open', async () => {
     const beside = 'file:///c/topology.plan.yaml';
     files.set(beside, plan);
     const uri = client.openAt('file:///c/topology.yaml', healthy);
@@ -109,7 +109,7 @@ describe('language server: files beside a document', () => {
     await untold(uri, unknownZones);
   });
 
-  it('are waited for by the first lens', async () => {
+  it('are read before the first lens is answered', async () => {
     files.set('file:///c/topology.plan.yaml', plan);
     const uri = client.openAt('file:///c/topology.yaml', healthy);
     const [lens] = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
@@ -118,7 +118,7 @@ describe('language server: files beside a document', () => {
     assert.equal(command?.title, '? Capacity is unknown');
   });
 
-  it('bring a plan its topology', async () => {
+  it('include the topology of a plan', async () => {
     files.set('file:///c/topology.yml', healthy);
     files.set('file:///c/topology.yaml', healthy);
     const uri = client.openAt('file:///c/topology.plan.yaml', plan.replace('10.1.3.1', '10.1.3.7'));
@@ -131,7 +131,7 @@ describe('language server: files beside a document', () => {
 
   const policy = 'CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=Z1]";\n';
 
-  it('are the cluster of rules and policies', async () => {
+  it('include the cluster of rules and policies', async () => {
     files.set('file:///c/topology.yaml', healthy);
     const uri = client.openAt('file:///c/policies.sql', policy);
     await told(uri, '0:53-55 error policies/unknown-label');
@@ -145,7 +145,7 @@ describe('language server: files beside a document', () => {
     await told(rules, '0:57-59 error placement-rules/too-few-stores');
   });
 
-  it('are the cluster that a policy names, and a hover says where its replicas are', async () => {
+  it('include the cluster that a policy names, and a hover says where its replicas are', async () => {
     files.set('file:///c/prod.yaml', healthy);
     const uri = client.openAt('file:///c/policies.sql', `-- regionwise: base=prod.yaml\n${policy}`);
     await told(uri, '1:53-55 error policies/unknown-label');
@@ -159,7 +159,7 @@ describe('language server: files beside a document', () => {
     );
   });
 
-  it('are the base of a scale-out file', async () => {
+  it('include the base of a scale-out file', async () => {
     files.set('file:///c/topology.yaml', healthy);
     const uri = client.openAt('file:///c/scale-out.yaml', scaleOut);
     await told(uri, '4:39-41 warning labels/host-reused');

@@ -57,7 +57,7 @@ describe('language server: settings of folders', () => {
     });
   }
 
-  it('hold as they are typed, and as they are when they are closed', async () => {
+  it('apply while they are typed, and as saved once they are closed', async () => {
     await start({ 'file:///c/.regionwise.yaml': silencing('labels/*') });
     client.openAt(uri, misspelt);
     await until(true);
@@ -67,7 +67,7 @@ describe('language server: settings of folders', () => {
     await until(true);
   });
 
-  it('count from the folders that are open, as these come and go', async () => {
+  it('apply from the open workspace folders, as these are added and removed', async () => {
     files.clear();
     files.set('file:///c/.regionwise.yaml', silencing('tiup/*'));
     client = await LanguageClient.ready({ files, capabilities: { workspace: { workspaceFolders: true } } });
@@ -82,7 +82,7 @@ describe('language server: settings of folders', () => {
     await until(true);
   });
 
-  it('say the version of the cluster', async () => {
+  it('set the version of the cluster', async () => {
     await start({ 'file:///c/.regionwise.yaml': 'clusterVersion: v6.1.0\n' });
     client.openAt(uri, `${healthy}cdc_servers:\n  - host: 10.1.1.3\n    ticdc_cluster_id: one\n`);
     await client.until(() => shown()?.some((one) => one.includes('tiup/version-gate')) || undefined);

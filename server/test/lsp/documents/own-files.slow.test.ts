@@ -53,7 +53,7 @@ describe('language server: our own files', () => {
     assert.equal((await complete('even|', 'a.scenario.yaml')).events, 'events: ');
   });
 
-  it('offer words, and units behind a number', async () => {
+  it('offer keywords, and units after a number', async () => {
     const profiles = await complete('profile: |\n', 'a.plan.yaml');
     assert.deepEqual(profiles, { physical: 'profile: physical', textbook: 'profile: textbook' });
     assert.equal((await complete('profile:|\n', 'a.plan.yaml')).textbook, 'profile: textbook');
@@ -61,12 +61,12 @@ describe('language server: our own files', () => {
     assert.equal(units['500 GiB'], '  data: 500 GiB');
   });
 
-  it('offer nothing in a comment or in a foreign file', async () => {
+  it('offer nothing in a comment or in an unrelated file', async () => {
     assert.deepEqual(await complete('# |\n', 'a.plan.yaml'), {});
     assert.deepEqual(await complete(foreign.replace('jobs:', '|jobs:'), 'build.yaml'), {});
   });
 
-  it('say in a hover what a key means, and its value in both families of units', async () => {
+  it('explain a key in a hover, with its value in decimal and binary units', async () => {
     const uri = client.open(readFileSync('samples/three-zones/topology.plan.yaml', 'utf8'), 'a.plan.yaml');
     const position = client.position(uri, '2.4 TB');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });

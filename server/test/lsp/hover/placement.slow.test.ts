@@ -26,16 +26,16 @@ describe('language server: what keeps PD from a store, in its hover', () => {
   const disks = (size: string) =>
     `observed: { storeUsed: 2.5 TB }\nhardware: { default: { disk: ${size} } }\n`;
 
-  it('tells of the disk that the plan fills beyond the low-space line', async () => {
+  it('reports a disk that the plan fills beyond the low-space line', async () => {
     const said = await hover(healthy, '10.1.1.11', disks('3 TB'));
     assert.match(said, /PD places no peer on 10\.1\.1\.11:20160: low space \(83\.3 % of 3 TB used/);
   });
 
-  it('is silent where all is well', async () => {
+  it('reports nothing for a healthy store', async () => {
     assert.doesNotMatch(await hover(healthy, '10.1.1.11', disks('8 TB')), /PD /);
   });
 
-  it('tells of leaders that are rejected, on a label', async () => {
+  it('reports on a label that leaders are rejected', async () => {
     const property = '    label-property: { reject-leader: [{ key: zone, value: z3 }] }\n';
     const text = healthy.replace('    replication.max', `${property}    replication.max`);
     assert.match(
@@ -44,7 +44,7 @@ describe('language server: what keeps PD from a store, in its hover', () => {
     );
   });
 
-  it('tells of a store that no rule may use', async () => {
+  it('reports a store that no rule may use', async () => {
     const text = healthy.replace('zone: z2, host: h4', 'zone: z2, host: h4, $batch: x');
     assert.match(await hover(text, 'h4'), /PD places no peer on 10\.1\.2\.12:20160: no rule may use it\./);
   });

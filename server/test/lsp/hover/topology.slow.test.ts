@@ -22,7 +22,7 @@ describe('language server: hover in a topology', () => {
     return answer === null ? '' : JSON.stringify(answer.contents);
   };
 
-  it('says what it does, what holds there and whether it can be changed', async () => {
+  it('says what a setting does, which value applies and whether it can be changed', async () => {
     const text = `global:\n  data_dir: /data\n${healthy}`.replace(
       '10.1.1.11\n',
       '10.1.1.11\n    data_dir: /own\n',
@@ -63,7 +63,7 @@ ${[1, 2, 3].map((n) => `  - { host: 10.0.0.${n}, config: { server.labels: { ${na
     assert.deepEqual([...new Set(markup.filter((line) => /\[x\]|<img|`/.test(line)))], []);
   });
 
-  it('never shows a password, and is silent on keys that nobody knows', async () => {
+  it('never shows a password, and shows nothing for unknown keys', async () => {
     const grafana = `${healthy}grafana_servers:\n  - host: 10.1.1.9\n    password: s3cret\n`;
     const said = await hover(grafana, 'password');
     assert.match(said, /administrator/);

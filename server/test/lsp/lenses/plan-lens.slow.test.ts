@@ -82,7 +82,7 @@ describe('language server: the lenses of a plan', () => {
     }
   });
 
-  it('have no tick that the verdict lacks', async () => {
+  it('have no tick unless the verdict has one', async () => {
     for (const [tiflash, expected] of [
       ['[{ host: 10.9.0.1 }]', /^objectives: ▲ Survives.* TiFlash/],
       ['[]', /^objectives: ✓ Survives/],
@@ -93,7 +93,7 @@ describe('language server: the lenses of a plan', () => {
     }
   });
 
-  it('say it of the data that fares worst', async () => {
+  it('show the verdict for the data with the worst outcome', async () => {
     files.set('file:///policies/topology.yaml', sample('policies/topology.yaml'));
     files.set('file:///policies/policies.sql', sample('policies/policies.sql'));
     const uri = client.openAt('file:///policies/topology.plan.yaml', 'objectives: { survive: zone }\n');
@@ -104,7 +104,7 @@ describe('language server: the lenses of a plan', () => {
     assert.match(JSON.stringify(hover.contents), /✕ If z3 fails, .*archive/);
   });
 
-  it('lead to the report of the topology, and to the failure that was played', async () => {
+  it('open the report of the topology, and the simulated failure', async () => {
     const uri = open('workload: { data: 1 TB }\nobjectives: { rto: 1 min }\n', healthy);
     const topology = uri.replace('.plan', '');
     assert.deepEqual(
@@ -116,7 +116,7 @@ describe('language server: the lenses of a plan', () => {
     );
   });
 
-  it('are asked for anew when the topology beside has changed, and those of the topology when the plan has', async () => {
+  it('are refreshed when the topology changes, as the topology’s lenses are when the plan changes', async () => {
     const refreshes = { workspace: { codeLens: { refreshSupport: true } } };
     const editor = await LanguageClient.ready({ capabilities: refreshes });
     let asked = 0;
@@ -138,7 +138,7 @@ describe('language server: the lenses of a plan', () => {
     assert.equal(await editor.stop(), 0);
   });
 
-  it('stay while the grammar is hurt', async () => {
+  it('stay during a syntax error', async () => {
     const uri = open('workload:\n  data: 1 TB\n', healthy);
     const before = await lenses(uri);
     assert.equal(before.length, 1);
@@ -146,7 +146,7 @@ describe('language server: the lenses of a plan', () => {
     assert.deepEqual(await lenses(uri), before);
   });
 
-  it('say in a hover what a value comes to in this cluster', async () => {
+  it('say in a hover what a value amounts to in this cluster', async () => {
     const plan =
       'workload:\n  data: 500 GB\n  qps: 9000\nobjectives: { survive: host, p99: 5 ms }\nhosts: { 10.1.1.1: { cpu: 4 } }\n';
     const uri = open(plan, healthy);

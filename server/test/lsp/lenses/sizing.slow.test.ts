@@ -30,7 +30,7 @@ describe('language server: sizing', () => {
     return found.map(({ range, command }) => `${lines[range.start.line]} ${command?.title ?? '?'}`);
   };
 
-  it('stands above a TidbMonitor in a file of its own', async () => {
+  it('appears above a TidbMonitor in its own file', async () => {
     const object = (kind: string, spec: string) =>
       `apiVersion: pingcap.com/v1alpha1\nkind: ${kind}\nmetadata: { name: shop }\nspec:\n  ${spec}\n`;
     client.openAt(
@@ -49,7 +49,7 @@ describe('language server: sizing', () => {
     assert.match((await tidb()) ?? '', /^tidb_servers: ✓ 3 are enough \(\d to be safe\)$/);
   });
 
-  it('stands above each section, below the verdict on the first line', async () => {
+  it('appears above each section, below the verdict on the first line', async () => {
     const withoutMemory = (lens: string) => lens.replace(/Memory [\d.]+/, 'Memory N');
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [
       '# regionwise: version=v8.5.0 ?',
@@ -74,7 +74,7 @@ describe('language server: sizing', () => {
     );
   });
 
-  it('follows the plan while that is typed', async () => {
+  it('follows the plan while the user types', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
     assert.match((await lenses(uri)).join('\n'), /tidb_servers: ✕ Needs 16, has 3\ntidb_servers: CPU 400 %/);
   });
@@ -96,13 +96,13 @@ describe('language server: sizing', () => {
       );
     });
 
-  it('stays while the grammar is hurt, and moves with the text', async () => {
+  it('stays during a syntax error, and moves with the text', async () => {
     const before = await lenses(uri);
     client.edit(uri, 'global:', '# a line more\nbroken: "\nglobal:');
     assert.deepEqual(await lenses(uri), before);
   });
 
-  it('is silent where nothing is known', async () => {
+  it('shows no lens if nothing is known', async () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
       'server_configs: ?',
       'server_configs: Simulate…',

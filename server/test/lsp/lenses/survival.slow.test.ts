@@ -24,7 +24,7 @@ describe('language server: survival', () => {
     );
   const resolve = (lens: CodeLens | undefined) => client.request<CodeLens>('codeLens/resolve', lens ?? {});
 
-  it('stands as a lens on the first line, its text made when it is seen', async () => {
+  it('appears as a lens on the first line, whose text is computed when it is resolved', async () => {
     const uri = client.open(healthy);
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
@@ -42,7 +42,7 @@ describe('language server: survival', () => {
     );
   });
 
-  it('stands on the first line of a TidbCluster', async () => {
+  it('appears on the first line of a TidbCluster', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     const uri = client.open(text, 'tidb-cluster.yaml');
     const [lens, ...more] = await lenses(uri);
@@ -73,7 +73,7 @@ describe('language server: survival', () => {
     assert.match((await resolve(filled)).command?.title ?? '', /^\? Probably survives/);
   });
 
-  it('says of a template that it is one in Chinese too', async () => {
+  it('also says in Chinese that a file is a template', async () => {
     const chinese = await LanguageClient.ready({ settingsOf: () => ({ language: 'zh-cn' }) });
     const uri = chinese.open(healthy.replace('10.1.1.11', '{{ host }}'));
     const found = await chinese.ask<CodeLens[]>('textDocument/codeLens', uri);
@@ -92,7 +92,7 @@ describe('language server: survival', () => {
     assert.match(after.command?.title ?? '', /^✕/);
   });
 
-  it('stays where it was while the grammar is hurt', async () => {
+  it('stays in place during a syntax error', async () => {
     const uri = client.open(healthy);
     const before = await resolve((await lenses(uri))[0]);
     client.edit(uri, 'server_configs:', '# a line more\nserver_configs: "');
@@ -114,7 +114,7 @@ describe('language server: survival', () => {
     assert.match(text, /\| one zone&emsp; \| \? probably stays up.*How it is calculated.*with chance 1\/2/);
   });
 
-  it('lets other questions through while a large cluster of unequal zones is worked out', async () => {
+  it('answers other requests while a large cluster of unequal zones is computed', async () => {
     const stores = Array.from({ length: 300 }, (_, at) => {
       const zone = at % 2 === 0 ? 1 : 2 + (at % 3);
       return `  - { host: 10.2.${at >> 8}.${at & 255}, config: { server.labels: { zone: z${zone}, host: h${at} } } }`;
@@ -134,7 +134,7 @@ describe('language server: survival', () => {
     assert.match(answered[1] ?? '', /✕/);
   });
 
-  it('has no lens where there is no cluster, or where the user wants none', async () => {
+  it('has no lens without a cluster, or if lenses are turned off', async () => {
     assert.deepEqual(await lenses(client.open(foreign, 'build.yaml')), []);
     client.settings = { codeLens: { enabled: false } };
     const uri = client.open(healthy);

@@ -46,7 +46,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(await client.stop(), 0);
     });
 
-    it('cuts a list of very many machines, and what is typed brings the others', async () => {
+    it('truncates a very long list of machines, and offers the others as the user types', async () => {
       const hosts = Array.from({ length: 400 }, (_, index) => `  - host: node-${1000 + index}\n`).join('');
       const open = (typed: string) => complete(client, `tikv_servers:\n${hosts}  - host: ${typed}‸\n`);
       const { list: first } = await open('');
@@ -59,7 +59,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(typed?.isIncomplete, true);
     });
 
-    it('sends one range for all items, and the list is whole', async () => {
+    it('sends one range for all items, and marks the list as complete', async () => {
       const { list, position } = await complete(client, `${healthy}  - host: 10.1.3.13\n    po‸\n`);
       assert.equal(list?.isIncomplete, false);
       assert.deepEqual(list?.itemDefaults?.editRange, {
@@ -81,7 +81,7 @@ describe('language server: completion in topologies', () => {
       });
     });
 
-    it('offers a whole store with places to fill in, indented by the editor', async () => {
+    it('offers a whole store with placeholders, indented by the editor', async () => {
       const { find } = await complete(client, `${healthy}  ‸\n`);
       const item = find('- host: … (tikv)');
       assert.deepEqual(
@@ -95,7 +95,7 @@ describe('language server: completion in topologies', () => {
       );
     });
 
-    it('makes the documentation of a configuration key when it is shown', async () => {
+    it('computes the documentation of a configuration key when it is resolved', async () => {
       const { find, list } = await complete(client, healthy.replace('  pd:\n', '  tikv:\n    ‸\n  pd:\n'));
       const item = find('storage.block-cache.capacity');
       assert.deepEqual([item.documentation, item.data], [undefined, undefined]);
@@ -125,7 +125,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(await client.stop(), 0);
     });
 
-    it('sends plain text, indented as it must stand', async () => {
+    it('sends plain text with the final indentation', async () => {
       const { list, find, position } = await complete(client, `${healthy}  ‸\n`);
       assert.equal(list?.itemDefaults, undefined);
       assert.deepEqual(find('- host: … (tikv)').textEdit, {
@@ -135,7 +135,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(find('- host: … (tikv)').insertTextFormat, undefined);
     });
 
-    it('works from an empty file on and in manifests of both generations, and not in files of others', async () => {
+    it('works in an empty file and in manifests of both Operator versions, but not in unrelated files', async () => {
       assert.ok((await complete(client, '‸')).find('tikv_servers'));
       assert.equal((await complete(client, 'replicaCount: 1\n‸', 'values.yaml')).list?.items.length, 0);
       const group = 'apiVersion: core.pingcap.com/v1alpha1\nkind: TiKVGroup\nspec:\n  ‸\n';

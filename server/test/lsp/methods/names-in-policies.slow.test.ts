@@ -162,7 +162,7 @@ describe('language server: names in rules and policies', () => {
     );
   });
 
-  it('are not renamed where TiFlash sets them', async () => {
+  it('are not renamed if TiFlash sets them', async () => {
     files.set('file:///c/rules.json', rules.replaceAll('"zone"', '"engine"').replace('"z1"', '"tiflash"'));
     await assert.rejects(rename(open('rules.json'), 'tiflash', 'x'), {
       message: /TiFlash sets the label “engine”/,

@@ -51,7 +51,7 @@ describe('language server: names', () => {
     assert.deepEqual(await ask('textDocument/definition', uri, 'tikv_servers'), []);
   });
 
-  it('are found in what keeps leaders away', async () => {
+  it('are found in the reject-leader property', async () => {
     const barred = client.open(
       healthy.replace(
         /^ {2}pd:\n/m,
@@ -90,7 +90,7 @@ describe('language server: names', () => {
     assert.equal(client.text(beside), plan.replace('z1', 'zone-a'));
   });
 
-  it('keep their quotes, and get them where they need them', async () => {
+  it('keep their quotes, and are quoted if necessary', async () => {
     const quoted = client.open(healthy.replace('zone: z1', 'zone: "z1"'), 'quoted.yaml');
     client.apply((await rename(quoted, 'z1', '42')) ?? undefined);
     assert.equal(client.text(quoted), healthy.replaceAll('zone: z1', 'zone: "42"'));
@@ -102,7 +102,7 @@ describe('language server: names', () => {
     assert.match(client.text(beside), /\n {2}10\.9\.9\.9: /);
   });
 
-  it('are shown before they are renamed; other words are refused', async () => {
+  it('are previewed before a rename, and other words are refused', async () => {
     const prepare = (of: string, what: string) =>
       client.ask<{ range: Range; placeholder: string } | null>('textDocument/prepareRename', of, {
         position: client.position(of, what),
@@ -113,7 +113,7 @@ describe('language server: names', () => {
     await assert.rejects(rename(uri, 'z1', 'a: b'), { message: '“a: b” cannot be a name here' });
   });
 
-  it('make instances symbols of the workspace', async () => {
+  it('list instances as workspace symbols', async () => {
     const symbols = (query: string) => client.request<SymbolInformation[]>('workspace/symbol', { query });
     assert.deepEqual(
       (await symbols('TIDB')).map(({ name }) => name),
@@ -123,7 +123,7 @@ describe('language server: names', () => {
     assert.deepEqual(await symbols('nothing such'), []);
   });
 
-  it('are renamed in the TOML of a manifest, in quotes where TOML wants them', async () => {
+  it('are renamed in the TOML of a manifest, with quotes if TOML needs them', async () => {
     const manifest = [
       'apiVersion: pingcap.com/v1alpha1',
       'kind: TidbCluster',

@@ -71,7 +71,7 @@ describe('language server: the deployed version', () => {
     assert.deepEqual(client.logged, []);
   });
 
-  it('is in git only once the folder is trusted', async () => {
+  it('is read from git only once the folder is trusted', async () => {
     open(sample('today'));
     const offered = async () =>
       (await client.request<DeployedAnswer>('regionwise/deployed', { uri })).choices.map(

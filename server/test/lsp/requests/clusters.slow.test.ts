@@ -65,7 +65,7 @@ describe('regionwise/clusters', () => {
     assert.deepEqual([before.hasUnjudged, after.hasUnjudged], [true, false]);
   });
 
-  it('says on the row of a machine whether it can go down, beside what a simulation took down', async () => {
+  it('says on the row of a machine whether it can be taken down, counting what a simulation took down', async () => {
     const rowWith = async (fail: string[]) =>
       (await treeOf({ uri, simulated: [{ uri, down: [], fail }] }))?.children[1]?.children.find(
         ({ detail }) => detail.includes('TiKV'),
@@ -79,7 +79,7 @@ describe('regionwise/clusters', () => {
     );
   });
 
-  it('gives a cluster the verdict of the simulation that is on show', async () => {
+  it('gives a cluster the verdict of the simulation that is shown', async () => {
     client.openAt(uri, healthy);
     const { caption } = await client.request<SimulateAnswer>('regionwise/simulate', {
       uri,

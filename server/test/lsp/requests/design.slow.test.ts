@@ -29,14 +29,14 @@ describe('language server: designs', () => {
   const ask = (answers: object, more = {}) =>
     client.request<WizardAnswer>(newTopologyRequest, { answers, design: true, ...more });
 
-  it('asks for the platform alone where there is a plan', async () => {
+  it('asks only for the platform if there is a plan', async () => {
     const uri = 'file:///shop.plan.yaml';
     assert.deepEqual(await ask({ platform: 'kubernetes' }, { plan: uri }), {
       wish: { platform: 'kubernetes', uri },
     });
   });
 
-  it('shows each design with its drawing and button, has its files, and tells the progress', async () => {
+  it('shows each design with its drawing and button, has its files, and reports progress', async () => {
     const told: string[] = [];
     client.connection.onUnhandledProgress(({ value }) => told.push(Object(value).kind));
     const answer = await client.request<DesignAnswer>(designRequest, { plan, workDoneToken: 'search' });
@@ -56,7 +56,7 @@ describe('language server: designs', () => {
     }
   });
 
-  it('sends the recommended design ahead, for the changed answers and with nothing to write yet', async () => {
+  it('sends the recommended design early, for the changed answers and without files to write', async () => {
     const early: DesignPage[] = [];
     client.connection.onUnhandledProgress(
       ({ token, value }) => token === 'parts' && early.push(Object(value)),
@@ -75,7 +75,7 @@ describe('language server: designs', () => {
     assert.match(JSON.stringify(whole.designs[0]?.files), /kind: TidbCluster.*data: 300 GB/);
   });
 
-  it('keeps the form where the answers do not go together', async () => {
+  it('keeps the form if the answers conflict', async () => {
     const budget = `${plan}  budget: 9000 USD/month\n`;
     const { html, designs } = await client.request<DesignPage>(designRequest, { plan: budget, inputs: {} });
     assert.deepEqual(designs, []);
@@ -89,7 +89,7 @@ describe('language server: designs', () => {
     await assert.rejects(answer, /cancelled/);
   });
 
-  it('names the line of a mistake, and says what would help where nothing fits', async () => {
+  it('names the line of a mistake, and says what would help if nothing fits', async () => {
     const search = (text: string) =>
       client.request<DesignAnswer>(designRequest, { uri: client.open(text, 'shop.plan.yaml') });
     const wrong = await search(plan.replace('8 TB', 'much'));

@@ -100,7 +100,7 @@ describe('the parts that can fail', () => {
     });
   }
 
-  it('end with S3 where TiFlash has a bucket', () => {
+  it('end with S3 if TiFlash has a bucket', () => {
     const parts = failureParts(clustersOf(readFileSync('samples/disaggregated/topology.yaml', 'utf8')), 'en');
     const { group, label, detail, path } = parts.at(-1) ?? {};
     assert.deepEqual([group, label, detail, path], ['Object storage', 'S3', 'TiFlash’s bucket', 's3']);

@@ -76,7 +76,7 @@ describe('language server: a topology to begin with', () => {
     });
   }
 
-  it('asks until it has files, and says why an answer is none', async () => {
+  it('asks until it can write files, and says why an answer is invalid', async () => {
     const ask = (answers: object) => client.request<NewTopologyAnswer>(newTopologyRequest, { answers });
     const first = await ask({});
     assert.equal('question' in first && first.question.id, 'platform');

@@ -19,7 +19,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
   const save = (uri: string, run: Run) =>
     client.request<SaveScenarioAnswer>('regionwise/saveScenario', { uri, run });
 
-  it('answers a list as it answers the parts with commas', async () => {
+  it('gives the same answer for a list of parts as for parts joined by commas', async () => {
     const uri = open('three-zones/topology.yaml');
     const simulate = (fail: unknown) => client.request<SimulateAnswer>('regionwise/simulate', { uri, fail });
     const [listed, joined] = [await simulate(['zone=z2', 'host=h7']), await simulate('zone=z2,host=h7')];

@@ -82,7 +82,7 @@ describe('language server: scenarios', () => {
     });
   }
 
-  it('offers the files that name the topology, then the usual ones', async () => {
+  it('offers the files that name the topology, then the built-in scenarios', async () => {
     writeFileSync(join(folder, 'scenarios/a.scenario.yaml'), scenarioOn('other.yaml', 'zone=z1'));
     const { scenarios } = await client.request<ScenariosAnswer>('regionwise/scenarios', { uri: topology });
     assert.equal(scenarios[0]?.label, 'add-stores.scenario.yaml');
@@ -135,7 +135,7 @@ describe('language server: scenarios', () => {
     assert.equal(drafts[0]?.uri, uriOf('scenarios/zone-outage-2.scenario.yaml'));
   });
 
-  it('says why it plays nothing', async () => {
+  it('says why it cannot simulate', async () => {
     assert.match((await play({ scenario: uriOf('no.scenario.yaml') })).problem ?? '', /was not found/);
     assert.match((await play({ fail: 'zone=z1', how: 'fire' })).problem ?? '', /no kind of failure/);
     assert.match((await play({ operation: 'scaleIn', store: 'x:1' })).problem ?? '', /x:1/);
@@ -192,7 +192,7 @@ describe('language server: scenarios', () => {
     });
   });
 
-  it('tells how far it is, and stops when it is cancelled', async () => {
+  it('reports progress, and stops when it is cancelled', async () => {
     const source = new CancellationTokenSource();
     client.connection.onUnhandledProgress(({ value }) => {
       if (value.percentage > 0) source.cancel();

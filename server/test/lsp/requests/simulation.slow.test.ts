@@ -19,14 +19,14 @@ describe('language server: simulation', () => {
   const simulate = (uri: string, fail: string) =>
     client.request<SimulateAnswer | null>('regionwise/simulate', { uri, fail });
 
-  it('names what is near where a domain is unknown, and plays nothing', async () => {
+  it('suggests a similar name for an unknown domain, and simulates nothing', async () => {
     const answer = await simulate(client.open(healthy), 'zone=z9');
     assert.match(answer?.problem ?? '', /z9/);
     assert.deepEqual(answer?.lines, []);
     assert.equal(answer?.html, '');
   });
 
-  it('has no domains in a file that is none of ours, or that is not open', async () => {
+  it('has no domains for an unrelated file, or for a file that is not open', async () => {
     const domains = (uri: string) => client.request<DomainsAnswer>('regionwise/domains', { uri });
     const uri = client.open(foreign, 'build.yaml');
     assert.deepEqual(await domains(uri), { domains: [] });
@@ -35,7 +35,7 @@ describe('language server: simulation', () => {
     assert.equal(await simulate('file:///not/open.yaml', 'zone=z1'), null);
   });
 
-  it('draws on the lines where they are now', async () => {
+  it('marks the lines at their current positions', async () => {
     const uri = client.open(healthy);
     client.edit(uri, 'server_configs:', '# a line more\nserver_configs:');
     const answer = await simulate(uri, 'zone=z3');
@@ -49,7 +49,7 @@ describe('language server: simulation', () => {
     );
   });
 
-  it('plays in the cluster that is meant, where two have one name', async () => {
+  it('simulates the intended cluster if two have the same name', async () => {
     const manifest = (namespace: string) =>
       [
         'apiVersion: pingcap.com/v1alpha1',
@@ -75,7 +75,7 @@ describe('language server: simulation', () => {
     }
   });
 
-  it('is given up when the client cancels, and answers the next one', async () => {
+  it('stops when the client cancels, and answers the next request', async () => {
     const uri = client.open(healthy);
     const source = new CancellationTokenSource();
     const given = client.request('regionwise/simulate', { uri, fail: 'zone=z1' }, source.token);

@@ -84,7 +84,7 @@ describe('language server: What if', () => {
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
   });
 
-  it('gives up a request that is cancelled', async () => {
+  it('stops a request that is cancelled', async () => {
     const { uri } = open();
     const source = new CancellationTokenSource();
     const answer = client.request('regionwise/whatIf', { uri, wanted: { tikv: 9 } }, source.token);

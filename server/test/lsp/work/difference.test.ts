@@ -46,7 +46,7 @@ describe('the lens of a change', () => {
     });
   }
 
-  it('is there when the second of two stores gets its own address', () => {
+  it('appears when the second of two stores gets its own address', () => {
     assert.deepEqual(phrases(twice, healthy), ['adds 1 TiKV in z3', 'removes 1 TiKV in z3']);
   });
 });

@@ -29,7 +29,7 @@ const simulate = (client: LanguageClient, uri: string, fail = 'zone=z1', more: o
   client.request<SimulateAnswer | null>('regionwise/simulate', { uri, fail, ...more });
 
 describe('language server: long work', () => {
-  it('lets hovers, completions and keys through, and tells of the lines as they are in the end', async () => {
+  it('does not block hovers, completions and edits, and reports the final line positions', async () => {
     const told: Progress[] = [];
     const client = await withProgress((_, value) => told.push(value));
     const uri = client.open(large);
@@ -65,7 +65,7 @@ describe('language server: long work', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('ends where the user cancels its progress', async () => {
+  it('stops when the user cancels its progress', async () => {
     let begun = 0;
     const client: LanguageClient = await withProgress((token, { kind }) => {
       if (kind !== 'begin' || ++begun > 1) return;
@@ -77,7 +77,7 @@ describe('language server: long work', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('tells how far it is under a token of the client', async () => {
+  it('reports progress with the client’s token', async () => {
     const tokens = new Set<string>();
     const client = await withProgress((token) => tokens.add(token));
     await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });
@@ -85,7 +85,7 @@ describe('language server: long work', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('gives an older question up for a newer one about the same document', async () => {
+  it('cancels an older request when a newer one for the same document arrives', async () => {
     const client = await LanguageClient.ready();
     const uri = client.open(large);
     const [older, newer] = await Promise.all([simulate(client, uri), simulate(client, uri, 'zone=z2')]);
@@ -94,7 +94,7 @@ describe('language server: long work', () => {
     assert.equal(await client.stop(), 0);
   });
 
-  it('plays what the command line plays for the seed', async () => {
+  it('gives the same simulation as the command line for the same seed', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'regionwise-'));
     try {
       writeFileSync(join(folder, 'topology.yaml'), healthy);

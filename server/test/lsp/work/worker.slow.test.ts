@@ -53,7 +53,7 @@ class Place {
 }
 
 describe('the worker of the language server', () => {
-  it('starts with the first question, answers all of them, and ends when nobody asks any more', async () => {
+  it('starts with the first request, answers all requests, and stops when it is idle', async () => {
     const place = new Place();
     assert.equal(place.workers.length, 0);
     const first = await place.play(healthy);
@@ -69,7 +69,7 @@ describe('the worker of the language server', () => {
     assert.deepEqual(place.lost, []);
   });
 
-  it('is replaced where something ends it, or where its memory is full', async () => {
+  it('is replaced if it is terminated or runs out of memory', async () => {
     const place = new Place();
     assert.ok(await place.play(healthy));
     const killed = place.play(healthy, 'zone=z2');

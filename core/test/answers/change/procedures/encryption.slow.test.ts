@@ -119,7 +119,7 @@ for (const [name, manifest] of Object.entries(places))
   ]);
 
 describe('the key that the data needs', () => {
-  it('is in the words of the rollback too', () => {
+  it('is named in the text of the rollback', () => {
     const undoOf = (today: string, wanted: string) => runbookOf(today, wanted).steps[0]?.kind.undo.en ?? '';
     const on = tikv(aes, file('a'));
     assert.match(undoOf(base, on), /^Keep the master key/);

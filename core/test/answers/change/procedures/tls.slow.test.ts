@@ -15,7 +15,7 @@ const pods = (config: string) =>
   yamlOf(objectsOf(v1.base, [{ 'TidbCluster orders': { spec: { tidb: { config } } } }]));
 
 describe('the commands around a switch of TLS', () => {
-  it('lead back to the old topology', () => {
+  it('restore the old topology when they are rolled back', () => {
     const { rollback } = runbookOf(base, secured());
     assert.deepEqual(
       rollback.map(({ keeps, ends }) => [...keeps, ...ends]),
@@ -23,7 +23,7 @@ describe('the commands around a switch of TLS', () => {
     );
   });
 
-  it('have the certificate only while TLS is on', () => {
+  it('pass the certificate only while TLS is on', () => {
     const hasTls = (today: string, wanted: string) =>
       runbookOf(today, wanted).steps.map(({ access }) => access.hasTls);
     assert.deepEqual(hasTls(base, secured()), [false, false, false, true]);

@@ -117,7 +117,7 @@ describe('the answer on a rollback', () => {
     return answer.ok ? answer.result : assert.fail('The files cannot be used.');
   };
 
-  it('ends where a store is Tombstone, although that step has commands', () => {
+  it('ends at the step that makes a store Tombstone, although that step has rollback commands', () => {
     const { steps, rollback, noRollback } = resultOf(store(1), store(2));
     assert.deepEqual(
       [rollback, noRollback].map((all) => all.map(({ n }) => n)),

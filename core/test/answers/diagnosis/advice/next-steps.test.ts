@@ -133,7 +133,7 @@ function detailOf(reason: ObstacleReason, detail: string | undefined) {
 describe('next steps', () => {
   runFixtures(join(import.meta.dirname, 'testdata'), { next });
 
-  it('are none where nothing is wrong', () => {
+  it('are empty if nothing is wrong', () => {
     assert.deepEqual(nextSteps(well), []);
   });
 });

@@ -68,7 +68,7 @@ describe('the commands of a recovery', () => {
     }
   });
 
-  it('have addresses of IPv6 in brackets', () => {
+  it('put IPv6 addresses in brackets', () => {
     const text = zoned(3, 2).replace(/10\.0\.(\d)\.(\d)/g, '"fd00::$1:$2"');
     const lines = linesOf(failed(text, 'v8.5.0', 'zone=z1,zone=z2', 'quorums')[1]).join('\n');
     assert.match(lines, /--endpoints=http:\/\/'\[fd00::3:1\]:2379'/);

@@ -73,7 +73,7 @@ describe('Regions of a dump under a failure', () => {
 
   const region = fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { minLength: 1, maxLength: 5 });
 
-  it('fall in groups, with others already down, as they fall all at once', () => {
+  it('give the same counts whether stores fail in groups or all at once', () => {
     const index = fc.subarray([0, 1, 2, 3, 4]);
     fc.assert(
       fc.property(fc.array(region), fc.array(index, { maxLength: 4 }), index, (regions, groups, down) => {
@@ -87,7 +87,7 @@ describe('Regions of a dump under a failure', () => {
     );
   });
 
-  it('are what counting one by one gives', () => {
+  it('give the same counts as counting them one by one', () => {
     fc.assert(
       fc.property(
         fc.array(region, { minLength: 1, maxLength: 60 }),

@@ -166,7 +166,7 @@ describe('the number of failed copies', () => {
     }
   });
 
-  it('loads unequal domains by their stores, none beyond its room', () => {
+  it('shares copies among unequal domains by their stores, with at most one copy in each', () => {
     const loads = zones(4, 2, 2, 2).map((_, store) => answer(zones(4, 2, 2, 2), [store], 3).chances[1] ?? 0);
     // Ten stores share three copies: the large zone would get 1.2, but takes one; the others share two.
     assert.deepEqual(
@@ -191,7 +191,7 @@ const question = fc.record({
 });
 
 describe('against the enumeration of all placements', () => {
-  it('what is possible is what placements of the highest isolation score allow', () => {
+  it('allows only the counts that placements of the highest isolation score allow', () => {
     fc.assert(
       fc.property(question, ({ locations, copies, isolation, failed: drawn }) => {
         const failed = drawn.filter((store) => store < locations.length);
@@ -212,7 +212,7 @@ describe('against the enumeration of all placements', () => {
     );
   });
 
-  it('is their plain average where domains are equal', () => {
+  it('equals their plain average if the domains are equal', () => {
     const shape = fc.record({
       zones: fc.integer({ min: 1, max: 3 }),
       racks: fc.integer({ min: 1, max: 2 }),
@@ -241,7 +241,7 @@ describe('against the enumeration of all placements', () => {
     );
   });
 
-  it('never takes less when more fails', () => {
+  it('never decreases when more stores fail', () => {
     fc.assert(
       fc.property(question, ({ locations, copies, isolation, failed: drawn }) => {
         const failed = drawn.filter((store) => store < locations.length);

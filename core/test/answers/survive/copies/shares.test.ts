@@ -39,7 +39,7 @@ describe('the range of the unavailable share', () => {
     });
   }
 
-  it('is what the least and the most allow where balance is not known to hold', () => {
+  it('spans the best and the worst case if the stores may be unbalanced', () => {
     assert.deepEqual(looseRangeOf(extremesOf([0.2, 0.6, 0.2]), 3), { low: 0, high: 1 });
     assert.deepEqual(looseRangeOf(extremesOf([0.4, 0.6]), 3), { low: 0, high: 0 });
     assert.deepEqual(anyPlacement(1, 6, 3), { low: 0, high: 0 });
@@ -47,7 +47,7 @@ describe('the range of the unavailable share', () => {
     assert.deepEqual(anyPlacement(5, 6, 3), { low: 1, high: 1 });
   });
 
-  it('holds the expected share', () => {
+  it('contains the expected share', () => {
     const cluster = fc.record({
       zones: fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 4 }),
       copies: fc.constantFrom(1, 2, 3, 5),

@@ -43,7 +43,7 @@ describe('edits made one after the other', () => {
     );
   });
 
-  it('leave alone what none of them changed', () => {
+  it('keep the text that none of them changed', () => {
     const rounds = [editsOf('abcdef', [{ from: 1, length: 1, newText: 'BBB' }])];
     rounds.push(
       editsOf('aBBBcdef', [

@@ -284,7 +284,7 @@ describe('text/edit', () => {
     it(name, () => assert.equal(applyEdits(text, edit(parseFile('x.yaml', text))), want));
   }
 
-  it('tells edits that meet', () => {
+  it('detects overlapping edits', () => {
     const block = { path: 'x', text: 'abc', start: 0 };
     const edit = (from: number, to: number) => ({ at: { block, from, to }, newText: '' });
     assert.equal(editsOverlap(edit(0, 2), edit(1, 3)), true);

@@ -49,12 +49,12 @@ describe('text/json', () => {
     );
   });
 
-  it('ends where the text ends, behind a backslash', () => {
+  it('keeps its problems inside the text if the text ends with a backslash', () => {
     const { problems } = parseFile('a.json', '"\\');
     assert.ok(problems.length > 0 && problems.every(({ at }) => at.to <= 2));
   });
 
-  it('never throws, and every place lies in the text', () => {
+  it('never throws, and every position is inside the text', () => {
     const letters = fc.constantFrom(...'{}[]:,"\'\\/*#\n\t -1e.tfn{}[]:,"');
     fc.assert(
       fc.property(fc.oneof(fc.string({ unit: letters, maxLength: 60 }), fc.string()), (text) => {
@@ -67,7 +67,7 @@ describe('text/json', () => {
     );
   });
 
-  it('stops where no sane file goes', () => {
+  it('reports JSON that is nested too deeply', () => {
     const { problems } = parseFile('a.json', '['.repeat(5000));
     assert.ok(problems.some(({ code }) => code === 'yaml/too-deep'));
   });

@@ -105,7 +105,7 @@ describe('TOML inside YAML', () => {
     ]);
   });
 
-  it('tells of blanks that are none to TOML', () => {
+  it('reports white space that TOML does not allow', () => {
     assert.equal(parseToml(scalarOf('config: "\u3000"\n')).problems.length, 1);
   });
 
@@ -117,7 +117,7 @@ describe('TOML inside YAML', () => {
     assert.deepEqual(texts, ['0', '-0', '1000', '0x1F', '0.5']);
   });
 
-  it('gives up what nests too deeply, and what is too large', () => {
+  it('gives up on text that is nested too deeply or too large', () => {
     for (const text of [`a = ${'['.repeat(3000)}${']'.repeat(3000)}`, `a = "${'x'.repeat(300_000)}"`]) {
       const { root, problems } = parseToml(scalarOf(`config: '${text}'\n`));
       assert.deepEqual(root.pairs, []);

@@ -39,7 +39,7 @@ describe('text/blocks', () => {
     );
   });
 
-  it('kept over edits give the same as read anew', () => {
+  it('give the same result after edits as a fresh parse', () => {
     fc.assert(
       fc.property(topologies, fc.array(edits, { minLength: 1, maxLength: 12 }), (start, changes) => {
         let text = start;
@@ -54,7 +54,7 @@ describe('text/blocks', () => {
     );
   });
 
-  it('start behind a byte order mark', () => {
+  it('start after a byte order mark', () => {
     const text = 'a:\n- b: 1\n- c: 2\n';
     const marked = parseFile('x.yaml', `\ufeff${text}`);
     const from = marked.documents[0]?.root && absolute(marked.documents[0].root).from;
@@ -65,7 +65,7 @@ describe('text/blocks', () => {
     );
   });
 
-  it('keep the nodes of what was not touched', () => {
+  it('reuse the nodes of unchanged blocks', () => {
     const text =
       'global:\n  user: x\ntikv_servers:\n  - host: a\n  - host: b\n  - host: c\npd_servers:\n  - host: d\n';
     const before = parseFile('x.yaml', text);
@@ -79,7 +79,7 @@ describe('text/blocks', () => {
     assert.equal(last && textAt(after, last), 'host: c');
   });
 
-  it('report a section that stands twice at its second head', () => {
+  it('report a duplicate section at its second key', () => {
     const file = parseFile('x.yaml', 'a:\n  - b: 1\nc: 1\na:\n  - b: 2\n');
     assert.deepEqual(
       file.problems.map(({ code, at, related }) => [
@@ -91,7 +91,7 @@ describe('text/blocks', () => {
     );
   });
 
-  it('keep a broken item to itself', () => {
+  it('confine a syntax error to its item', () => {
     const file = parseFile('x.yaml', 'a:\n  - b: "x\n    c: 1\n  - b: y\nd: 1\n');
     assert.deepEqual(
       file.problems.map((problem) => printProblem(file, problem)),

@@ -78,7 +78,7 @@ describe('text/lean', () => {
     it(`gives up ${JSON.stringify(text)}`, () => assert.equal(lean(text), undefined));
   }
 
-  it('agrees with the full parser wherever it answers', () => {
+  it('agrees with the full parser on every text that it accepts', () => {
     fc.assert(
       fc.property(topologies, fc.array(edits, { maxLength: 3 }), (start, changes) => {
         const text = changes.reduce((changed, change) => change(changed), start);

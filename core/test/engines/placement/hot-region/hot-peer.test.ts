@@ -73,7 +73,7 @@ describe('a hot peer', () => {
     it(`is ${found} after ${reports}`, () => assert.equal(degrees(reports), found));
   }
 
-  it('is given to the schedulers from the third report on, and not where the last was cool', () => {
+  it('reaches the schedulers from the third report on, unless the last report was cold', () => {
     const cache = new HotPeerCache();
     const one = region('1* 2 3');
     const counts = [hot, hot, hot, cool, hot].map((flow, at) => {
@@ -83,7 +83,7 @@ describe('a hot peer', () => {
     assert.deepEqual(counts, [0, 0, 2, 0, 2]);
   });
 
-  it('goes with its peer, and hands its heat on to a new one of the Region', () => {
+  it('is removed with its peer, and passes its hot degree to a new peer of the Region', () => {
     const cache = new HotPeerCache();
     for (let at = 0; at < 3; at++) cache.report(region('1* 2 3'), [1, 2], hot, at * 60_000);
     cache.report(region('1* 4 3'), [1, 4], hot, 180_000);
@@ -96,7 +96,7 @@ describe('a hot peer', () => {
     assert.equal(cache.of(1, 5)?.hotDegree, 1);
   });
 
-  it('counts nothing of the first report after the leader moved', () => {
+  it('ignores the first report after the leader moved', () => {
     const cache = new HotPeerCache();
     for (let at = 0; at < 3; at++) cache.report(region('1* 2 3'), [1, 2], hot, at * 60_000);
     cache.report(region('1 2* 3'), [1, 2], cool, 180_000);
@@ -110,7 +110,7 @@ describe('a hot peer', () => {
     );
   });
 
-  it('has a higher bar on a store with sixty others', () => {
+  it('must pass a higher threshold on a store with sixty other hot peers', () => {
     const cache = new HotPeerCache();
     for (let id = 1; id <= 60; id++) {
       cache.report(region('1* 2 3', { id }), [1], steadyFlow({ byte: 100_000 }, 60), 0);
@@ -121,7 +121,7 @@ describe('a hot peer', () => {
     assert.deepEqual([cache.of(61, 1), cache.of(62, 1)?.hotDegree], [undefined, 1]);
   });
 
-  it('says nothing for less than three seconds', () => {
+  it('ignores a report that covers less than three seconds', () => {
     const cache = new HotPeerCache();
     cache.report(region('1* 2 3'), [1], steadyFlow({ query: 1e6 }, 2), 0);
     assert.deepEqual(cache.records, []);
@@ -129,7 +129,7 @@ describe('a hot peer', () => {
 });
 
 describe('the history of a load', () => {
-  it('is empty at first, and then full of zeros until five minutes are over', () => {
+  it('is empty at first, and then padded with zeros until five minutes have passed', () => {
     let history = noHistory;
     for (let at = 0; at < 9; at++) history = withSample(history, loads({ byte: 5 }), at * 30_000);
     assert.deepEqual(

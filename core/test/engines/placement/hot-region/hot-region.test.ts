@@ -49,7 +49,7 @@ describe('hot Regions that are written', () => {
     {},
   ]);
 
-  it('move to the store that has none, of whichever and from wherever', () => {
+  it('move from any store to the store that has no hot Region', () => {
     const found = outcomes('write-peer', input(cluster, regions, { flows: write, hotPeers: peers }));
     assert.equal(found.length, 9);
     assert.deepEqual(found.slice(0, 2), [
@@ -58,7 +58,7 @@ describe('hot Regions that are written', () => {
     ]);
   });
 
-  it('lead elsewhere where the leaders are on one store', () => {
+  it('transfer their leaders if all leaders are on one store', () => {
     const found = outcomes('write-leader', input(cluster, regions, { flows: write, hotPeers: leaders }));
     assert.deepEqual(found, [
       '1 transfer-hot-write-leader: 1→2',
@@ -104,13 +104,13 @@ describe('hot Regions that are written', () => {
     });
   }
 
-  it('move to a store for hot Regions', () => {
+  it('move to a store that is reserved for hot Regions', () => {
     const special = view([...four.slice(0, 3), store('4 specialUse=hotRegion')]);
     const asked = input(special, regions, { flows: write, hotPeers: peers });
     assert.equal(outcomes('write-peer', asked).length, 9);
   });
 
-  it('move one after the other: the first is pending, and then counts until the figures show it', () => {
+  it('move one at a time, and a finished move counts until the reported loads include it', () => {
     const asked = input(cluster, regions, { flows: write, hotPeers: peers });
     const first = hotRegionFor(firstHotRegionState, asked, 'write-peer');
     const [pending] = first.state.pendings;
@@ -125,7 +125,7 @@ describe('hot Regions that are written', () => {
     );
   });
 
-  it('wait for five minutes of history after the first look', () => {
+  it('wait for five minutes of history after the first round', () => {
     const at = (state: HotRegionState, seconds: number) =>
       hotRegionFor(
         { ...state, pendings: [] },
@@ -147,7 +147,7 @@ describe('hot Regions that are written', () => {
 });
 
 describe('two hot Regions that pull in different dimensions', () => {
-  it('swap where one alone would spoil the second dimension', () => {
+  it('are swapped if moving only one would worsen the second dimension', () => {
     const regions = [region('1* 3 4', { id: 1 }), region('2* 3 4', { id: 2 })];
     const asked = input(cluster, regions, {
       flows: flows([
@@ -220,7 +220,7 @@ describe('rounds of the hot-region scheduler', () => {
     });
   }
 
-  it('throw nothing and repeat nothing, whatever they are given', () => {
+  it('never throw and never repeat a move, for any input', () => {
     const anyPeer = fc.record({
       region: fc.integer({ min: 0, max: 4 }),
       store: fc.integer({ min: 0, max: 6 }),

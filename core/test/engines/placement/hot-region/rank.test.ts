@@ -99,10 +99,9 @@ describe('the score of a move', () => {
     );
   }
 
-  it('is nothing below the smallest rate that is moved', () =>
-    assert.equal(ranked(20_000, 500, 99).rank, -1));
+  it('is zero below the smallest rate that is moved', () => assert.equal(ranked(20_000, 500, 99).rank, -1));
 
-  it('waits for what is pending near the level, and reckons it several times further off', () => {
+  it('waits for pending moves if the loads are close, and amplifies pending moves otherwise', () => {
     const pending = (byte: number): readonly PendingMove[] => [
       {
         regionId: 9,
@@ -120,7 +119,7 @@ describe('the score of a move', () => {
     );
   });
 
-  it('is above 0 only for what brings the two nearer', () => {
+  it('is positive only for a move that brings the two loads closer', () => {
     fc.assert(
       fc.property(fc.nat(1_000_000), fc.nat(1_000_000), fc.nat(1_000_000), (source, target, moved) => {
         const { first } = ranked(source, target, moved);
@@ -177,7 +176,7 @@ describe('the loads of stores', () => {
       resource,
     );
 
-  it('are expected to be level among TiKV, and among TiFlash by what its Regions write', () => {
+  it('are expected to be even among TiKV, and among TiFlash by the writes of its Regions', () => {
     const details = detailsOf('write-peer');
     const told = [...details.values()].map(({ store: { id }, current, expected }) => [
       id,
@@ -193,7 +192,7 @@ describe('the loads of stores', () => {
     assert.ok(Math.abs((details.get(1)?.deviation.byte ?? 0) - Math.sqrt(2 / 3) / 2) < 1e-12);
   });
 
-  it('are those of hot leaders where leaders write, of stores that are open for leaders', () => {
+  it('count only hot leaders for write-leader, on stores that accept leaders', () => {
     const told = [...detailsOf('write-leader').values()].map(({ store: { id }, current }) => [
       id,
       current.loads.byte,

@@ -10,7 +10,7 @@ const state = (more: Partial<TsoState> = {}): TsoState => ({
 });
 
 describe('timestamps', () => {
-  it('of a new leader go on after what etcd holds', () => {
+  it('of a new leader continue after the bound stored in etcd', () => {
     assert.deepEqual(startTso(0, 1000), { physicalMs: 1000, logical: 0, savedMs: 6000 });
     assert.deepEqual(startTso(6000, 1000), { physicalMs: 6001, logical: 0, savedMs: 11_001 });
   });
@@ -41,7 +41,7 @@ describe('timestamps', () => {
     });
   }
 
-  it('only grow, and stay below the bound, through leaders with any clock', () => {
+  it('only increase and stay below the bound, whatever the clocks of the leaders', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 90_000, max: 110_000 }))), (steps) => {
         let now = startTso(0, 100_000);

@@ -29,7 +29,7 @@ describe('the default schedulers', () => {
         expected,
       ));
   }
-  it('have names of their own', () => {
+  it('have unique names', () => {
     assert.equal(new Set(schedulerCatalogue.map(({ type }) => type)).size, schedulerCatalogue.length);
     assert.equal(new Set(schedulerCatalogue.map(({ name }) => name)).size, schedulerCatalogue.length);
     assert.equal(schedulerOf('balance-nothing'), undefined);

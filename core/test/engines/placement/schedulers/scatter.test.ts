@@ -60,7 +60,7 @@ describe('scattering a Region', () => {
     it(name, () => assert.deepEqual(outcomes(asked, more), expected));
   }
 
-  it('goes where the group has none, and leads there', () => {
+  it('moves peers and the leader to stores that have none of the group', () => {
     const found = outcomes(one, { counts: counts('1:1 2:1 3:1', '1:1 2:1 3:1') });
     assert.ok(
       found.length > 0 && found.every((text) => /^AddLearner 4, AddLearner 5, AddLearner 6/.test(text)),
@@ -68,7 +68,7 @@ describe('scattering a Region', () => {
     );
   });
 
-  it('keeps TiFlash to itself', () => {
+  it('keeps TiFlash peers on TiFlash stores', () => {
     const stores = [...six, store('7 engine=tiflash'), store('8 engine=tiflash')];
     const asked = view(stores, { rules: [voterRule, learner] });
     const full = { ...counts('', '1:0 2:1 3:1'), peers: new Map([['tiflash', new Map([[7, 1]])]]) };
@@ -76,7 +76,7 @@ describe('scattering a Region', () => {
     assert.deepEqual(found, ['AddLearner 8, RemovePeer 7']);
   });
 
-  it('gives each store as many of a group, and as many leaders', () => {
+  it('gives each store the same number of peers and leaders of a group', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 3, max: 6 }), (seed, stores) => {
         const choose = seeded(seed);

@@ -47,19 +47,19 @@ describe('evict-slow-store', () => {
       .join(' ');
   }
 
-  it('lets it go once it has been fast for half an hour', () =>
+  it('releases a store once it has been fast for half an hour', () =>
     assert.equal(
       told('0:100 1:90 2:1 31:1 32:1 33:1'),
       'captured slow recovering recovering recovered none',
     ));
-  it('counts anew where it gets slow again', () =>
+  it('restarts the recovery time if the store becomes slow again', () =>
     assert.equal(
       told('0:100 1:1 20:5 21:1 50:1 51:1'),
       'captured recovering slow recovering recovering recovered',
     ));
-  it('does not begin to count before the score is down to 1', () =>
+  it('starts the recovery time only when the score is down to 1', () =>
     assert.equal(told('0:100 60:2 61:1 90:1'), 'captured slow recovering recovering'));
-  it('lets a store go that is removed', () => {
+  it('releases a store that is removed', () => {
     const state = { ...firstEvictSlowStore, evicted: 2 };
     assert.equal(stepEvictSlowStore(state, view([store('1')])).reason, 'removed');
   });

@@ -22,7 +22,7 @@ describe('a play of PD until nothing moves', () => {
     });
   }
 
-  it('comes to rest with every Region as its rules want it where there is room, and with true books', () => {
+  it('ends with every Region satisfying its rules if there is room, and with correct statistics', () => {
     for (const cluster of smallClusters) {
       const play = played(cluster, 30, 2);
       assert.equal(play.run(0).done, true, cluster.name);
@@ -43,7 +43,7 @@ describe('a play of PD until nothing moves', () => {
     }
   });
 
-  it('is the same again from the same seed', () => {
+  it('is the same for the same seed', () => {
     for (const cluster of smallClusters.slice(0, 3)) {
       assert.deepEqual(played(cluster, 20, 5).settled.regions, played(cluster, 20, 5).settled.regions);
     }

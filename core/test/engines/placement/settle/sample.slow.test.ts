@@ -104,7 +104,7 @@ describe('a sample of what a cluster settles to', () => {
     });
   }
 
-  it('tells how many Regions PD leaves where their copies could be further apart', () => {
+  it('reports how many Regions PD leaves less isolated than they could be', () => {
     const stuck = [...smallClusters, ...variedClusters].flatMap((cluster) => {
       const { stuckShare } = sampled(cluster);
       return stuckShare > 0 ? [`${cluster.name}: ${Math.round(stuckShare * 100)} %`] : [];
@@ -112,7 +112,7 @@ describe('a sample of what a cluster settles to', () => {
     assert.deepEqual(stuck, ['two stores without a zone, on hosts of their own: 32 %']);
   });
 
-  it('has the leaders where the rules want them, even among the rest', () => {
+  it('places leaders as the rules require, and the other leaders evenly', () => {
     const leaders = (name: string) => {
       const cluster = smallClusters.find((each) => each.name === name);
       return cluster === undefined
@@ -124,7 +124,7 @@ describe('a sample of what a cluster settles to', () => {
     assert.deepEqual(leaders('weights of one and two'), [11, 11, 11, 22, 22, 22]);
   });
 
-  it('is the same again from the same seed, and another from another', () => {
+  it('is the same for the same seed, and differs for another seed', () => {
     const [cluster] = smallClusters;
     assert.ok(cluster !== undefined);
     assert.deepEqual(sampled(cluster, 7).rows.places, sampled(cluster, 7).rows.places);
@@ -168,7 +168,7 @@ const clusters = fc
   }));
 
 describe('a sample of any cluster', () => {
-  it('puts each copy on a store that its rule may use, no two of a Region on one, and leaves out none that has room', () => {
+  it('puts each copy on a store that its rule allows, no two of a Region on one store, and omits none that has room', () => {
     fc.assert(
       fc.property(clusters, ({ stores, rules, seed }) => {
         const cluster = view(stores, { rules });
@@ -197,7 +197,7 @@ describe('a sample of any cluster', () => {
     );
   });
 
-  it('gives stores that nothing tells apart the same within the spread', () => {
+  it('gives equivalent stores the same share, within the sampling error', () => {
     fc.assert(
       fc.property(clusters, ({ stores, rules, seed }) => {
         const dice = randomStream(seed, 'sample');

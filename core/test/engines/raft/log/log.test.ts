@@ -48,7 +48,7 @@ const actions = fc.array(
 );
 
 describe('a log', () => {
-  it('holds what a plain array would', () => {
+  it('holds the same entries as a plain array', () => {
     fc.assert(
       fc.property(actions, (list) => {
         const storage = new MemoryStorage();
@@ -75,7 +75,7 @@ describe('a log', () => {
     );
   });
 
-  it('refuses to replace what is committed, and changes nothing then', () => {
+  it('refuses to replace committed entries, and stays unchanged', () => {
     const log = logOf([1, 1], [1]);
     log.commitTo(2);
     assert.equal(log.maybeAppend(1, 1, 3, entriesOf(2, [2, 2])), overCommitted);
@@ -84,7 +84,7 @@ describe('a log', () => {
     assert.equal(log.committed, 2);
   });
 
-  it('hands out what is written once, and forgets it when the write is done', () => {
+  it('returns unstable entries once, and drops them when the write is done', () => {
     const log = logOf([1], [2, 2]);
     assert.deepEqual(
       log.nextUnstableEntries().map(({ index }) => index),
@@ -118,7 +118,7 @@ describe('a log', () => {
     });
   }
 
-  it('applies nothing before a snapshot is in place, and not what is unstable where that may be lost', () => {
+  it('applies nothing while a snapshot is pending, and no unstable entry that may be lost', () => {
     const log = logOf([1, 1], [1, 1]);
     log.commitTo(3);
     const indexes = (ahead: number) => log.nextCommitted(ahead).map(({ index }) => index);

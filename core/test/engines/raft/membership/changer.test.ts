@@ -95,7 +95,7 @@ describe('a membership change', () => {
     id: ids,
   });
 
-  it('leaves a voter, whatever is asked for', () => {
+  it('always leaves at least one voter', () => {
     const steps = fc.record({
       changes: fc.array(change, { maxLength: 4 }),
       transition: fc.constantFrom(Transition.Auto, Transition.JointImplicit, Transition.JointExplicit),
@@ -113,7 +113,7 @@ describe('a membership change', () => {
     );
   });
 
-  it('made in single steps ends where the joint way ends', () => {
+  it('gives the same result in single steps as through joint consensus', () => {
     const start = configurationOf([1, 2, 3], [4]);
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 6 }), fc.boolean(), (changes, autoLeave) => {
@@ -149,7 +149,7 @@ describe('a membership from a snapshot', () => {
       };
     });
 
-  it('is the same again', () => {
+  it('is restored unchanged', () => {
     fc.assert(
       fc.property(states, (state) => {
         const back = restored(state);
@@ -174,7 +174,7 @@ describe('a membership from a snapshot', () => {
 });
 
 describe('the progress of members', () => {
-  it('stays with those who stay, and starts anew with those who come again', () => {
+  it('is kept for members that stay, and reset for members that are added again', () => {
     const tracker = new Tracker();
     tracker.adopt(configurationOf([1, 2, 3]), 5, new Set());
     for (const progress of tracker.progress) progress.match = progress.id;
@@ -195,7 +195,7 @@ describe('the progress of members', () => {
     assert.deepEqual([...again.fresh], [3]);
   });
 
-  it('of a joint configuration is picked out for both halves', () => {
+  it('is tracked for both halves of a joint configuration', () => {
     const tracker = new Tracker();
     const joint = enteredJoint(configurationOf([1, 2, 3], [5]), false, changesOf('v4 l3'));
     assert.ok(typeof joint !== 'string');

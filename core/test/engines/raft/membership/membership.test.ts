@@ -66,7 +66,7 @@ describe('a membership change in a group', () => {
     });
   }
 
-  it('decides with both halves while it is joint', () => {
+  it('needs a majority of both halves while it is joint', () => {
     const group = fiveOfWhichThree();
     group.elect(1);
     change(group, 1, 'v4 v5 r2 r3', Transition.JointExplicit);
@@ -83,7 +83,7 @@ describe('a membership change in a group', () => {
     assert.equal(votersOf(group, 1), '1 4 5 &  | ');
   });
 
-  it('waits for the one before, and for the end of the joint configuration', () => {
+  it('waits for the previous change, and for the end of the joint configuration', () => {
     const group = fiveOfWhichThree();
     group.elect(1);
     for (const id of [2, 3]) group.isolated.add(id);
@@ -97,7 +97,7 @@ describe('a membership change in a group', () => {
     assert.equal(votersOf(group, 1), '1 3 4 5 & 1 2 3 4 | ');
   });
 
-  it('that would leave no voter is refused by everybody', () => {
+  it('is refused by every node if it would leave no voter', () => {
     const group = groupOf(1);
     group.elect(1);
     change(group, 1, 'r1');
@@ -119,7 +119,7 @@ describe('a membership change in a group', () => {
     });
   }
 
-  it('that is not applied yet forbids to campaign', () => {
+  it('prevents a campaign until it is applied', () => {
     const group = groupOf(3);
     group.elect(1);
     group.node(2).log.applyingPaused = true;
@@ -152,7 +152,7 @@ describe('a snapshot', () => {
     });
   }
 
-  it('is not sent to one that nobody hears of', () => {
+  it('is not sent to an inactive follower', () => {
     const group = behind({ checkQuorum: true });
     group.tick(1, 20);
     group.delivered.length = 0;
@@ -163,7 +163,7 @@ describe('a snapshot', () => {
     assert.ok(group.delivered.every(({ type }) => type !== MessageType.Snap));
   });
 
-  it('that failed is probed from where the logs agree', () => {
+  it('is followed by a probe from the last matching entry if it fails', () => {
     const group = behind();
     group.lost.add(MessageType.Snap);
     group.isolated.clear();
@@ -177,7 +177,7 @@ describe('a snapshot', () => {
     assert.deepEqual(group.member(3).commands, ['a', 'b', 'c']);
   });
 
-  it('of what a follower has already only commits it', () => {
+  it('only advances the commit index if the follower has its entries', () => {
     const group = groupOf(3);
     group.elect(1);
     const node = group.node(2);
@@ -189,7 +189,7 @@ describe('a snapshot', () => {
     assert.equal(node.log.hasSnapshot, false);
   });
 
-  it('comes to a follower that asks for it', () => {
+  it('is sent to a follower that requests it', () => {
     const group = groupOf(3, tikvSettings);
     group.elect(1);
     group.propose(1, 'a');

@@ -10,14 +10,14 @@ import { groupOf, TestGroup } from '../group';
 const roles = (group: TestGroup) => group.ids.map((id) => Role[group.node(id).role].charAt(0)).join('');
 
 describe('an election', () => {
-  it('makes a leader of the first to campaign, and everybody follows', () => {
+  it('makes the first candidate the leader, and all other nodes follow it', () => {
     const group = groupOf(3);
     group.elect(1);
     assert.equal(group.state(1), 'Leader term 1 lead 1 last 1 committed 1');
     assert.equal(group.state(2), 'Follower term 1 lead 1 last 1 committed 1');
   });
 
-  it('needs a majority of all, not of those who answer', () => {
+  it('needs a majority of all voters, not only of those that answer', () => {
     const group = groupOf(5);
     for (const id of [3, 4, 5]) group.isolated.add(id);
     group.elect(1);
@@ -27,7 +27,7 @@ describe('an election', () => {
     assert.equal(group.state(1), 'Leader term 2 lead 1 last 1 committed 1');
   });
 
-  it('is lost to a newer log, and the loser waits for its time', () => {
+  it('is lost by a candidate with an outdated log', () => {
     const group = groupOf(3);
     group.elect(1);
     group.isolated.add(3);
@@ -41,7 +41,7 @@ describe('an election', () => {
     assert.deepEqual(group.member(3).commands, ['a']);
   });
 
-  it('comes when the drawn time is over, and a word from the leader starts it anew', () => {
+  it('starts after the random timeout, which a message from the leader resets', () => {
     const group = groupOf(3);
     const node = group.node(2);
     assert.equal(node.electionTimeout, 19);
@@ -68,14 +68,14 @@ describe('an election', () => {
     assert.deepEqual([group.node(2).term, roles(group)], [1, 'CFC']);
   });
 
-  it('draws its time from the whole range', () => {
+  it('draws its timeout from the whole range', () => {
     const draws = [0, 4, 9].map((draw) => groupOf(1, { random: () => draw }).node(1).electionTimeout);
     assert.deepEqual(draws, [10, 14, 19]);
   });
 });
 
 describe('pre-vote', () => {
-  it('spares the group a node that was cut off', () => {
+  it('keeps a node that was cut off from disrupting the group', () => {
     const group = groupOf(3, { preVote: true, checkQuorum: true });
     group.elect(1);
     group.isolated.add(3);
@@ -100,7 +100,7 @@ describe('pre-vote', () => {
 });
 
 describe('the check of the quorum', () => {
-  it('ends a leadership that nobody answers', () => {
+  it('makes a leader step down if no follower answers', () => {
     const group = groupOf(3, { checkQuorum: true });
     group.elect(1);
     for (const id of [2, 3]) group.isolated.add(id);
@@ -110,7 +110,7 @@ describe('the check of the quorum', () => {
     assert.equal(group.state(1), 'Follower term 1 lead 0 last 1 committed 1');
   });
 
-  it('is content with one of two', () => {
+  it('keeps the leader if one of two followers answers', () => {
     const group = groupOf(3, { checkQuorum: true });
     group.elect(1);
     group.isolated.add(3);
@@ -118,7 +118,7 @@ describe('the check of the quorum', () => {
     assert.equal(roles(group), 'LFF');
   });
 
-  it('has followers ignore votes while they hear of the leader', () => {
+  it('makes followers ignore votes while they hear from the leader', () => {
     const group = groupOf(3, { checkQuorum: true });
     group.elect(1);
     group.elect(3);
@@ -126,7 +126,7 @@ describe('the check of the quorum', () => {
     assert.equal(group.node(2).lead, 1);
   });
 
-  it('lets them vote at once after they were told to forget it', () => {
+  it('lets followers vote at once after they were told to forget the leader', () => {
     const group = groupOf(3, { checkQuorum: true });
     group.elect(1);
     group.isolated.add(1);
@@ -141,7 +141,7 @@ describe('the check of the quorum', () => {
 });
 
 describe('the transfer of leadership', () => {
-  it('goes to a follower that has everything, whoever is asked', () => {
+  it('goes to an up-to-date follower, whichever node receives the request', () => {
     const group = groupOf(3, { checkQuorum: true, preVote: true });
     group.elect(1);
     transferLeader(group.node(3), 2);
@@ -181,7 +181,7 @@ describe('the transfer of leadership', () => {
     });
   }
 
-  it('is given up after an election timeout, or for another', () => {
+  it('is aborted after an election timeout, or by another transfer', () => {
     const group = groupOf(3);
     group.elect(1);
     group.isolated.add(3);
@@ -198,7 +198,7 @@ describe('the transfer of leadership', () => {
 });
 
 describe('what raft-rs has for elections', () => {
-  it('a candidate of lower priority gets no vote of an equal log, but one of a longer', () => {
+  it('a candidate of lower priority gets a vote only if its log is longer', () => {
     const group = groupOf(3, { priority: 1 });
     const low = group.node(1);
     low.settings = { ...low.settings, priority: 0 };
@@ -212,7 +212,7 @@ describe('what raft-rs has for elections', () => {
     assert.equal(roles(group), 'LLF', 'node 3 misses the last entry');
   });
 
-  it('a refused candidate learns of what is committed', () => {
+  it('a rejected candidate learns the commit index', () => {
     const group = groupOf(3, { commitByVote: true, skipCommitBroadcast: true });
     group.elect(1);
     group.lost.add(MessageType.Heartbeat);

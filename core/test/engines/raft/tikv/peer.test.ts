@@ -40,7 +40,7 @@ function tickAll(group: TestGroup, peers: readonly TikvPeer[], ticks: number): v
 }
 
 describe('a Region with nothing to do', () => {
-  it('sleeps when all have agreed, and its followers stop their clocks', () => {
+  it('hibernates when all peers have agreed, and its followers stop ticking', () => {
     const { group, peers } = led();
     tickAll(group, peers, 60);
     assert.deepEqual(
@@ -53,7 +53,7 @@ describe('a Region with nothing to do', () => {
     );
   });
 
-  it('never sleeps where Regions do not hibernate', () => {
+  it('never hibernates if hibernation is off', () => {
     const { group } = led();
     const peers = three.voters.map(
       (id) => new TikvPeer(group.node(id), { ...settings, hibernateRegions: false }, -1e6),
@@ -96,7 +96,7 @@ describe('a Region with nothing to do', () => {
     });
   }
 
-  it('campaigns after three checks without a word, and its own patience', () => {
+  it('campaigns after three checks without a message and an election timeout', () => {
     const { group, peers } = led();
     tickAll(group, peers, 60);
     const [, follower] = peers;
@@ -111,7 +111,7 @@ describe('a Region with nothing to do', () => {
     assert.equal(follower.node.role, Role.PreCandidate);
   });
 
-  it('does not forget a follower that lags, or is asked to lead', () => {
+  it('does not hibernate while a follower lags or a leader transfer is pending', () => {
     const { group } = led();
     const leader = group.node(1);
     assert.equal(leaderMaySleep(leader), false);
@@ -131,7 +131,7 @@ describe('a Region with nothing to do', () => {
     assert.equal(followerMaySleep(group.node(2), 'chaos'), false);
   });
 
-  it('sleeps without those who are down, if the others are a quorum', () => {
+  it('hibernates without the peers that are down, if the others are a quorum', () => {
     const hibernation = new Hibernation();
     assert.equal(hibernation.allAgree(1, three, [3]), false);
     assert.equal(hibernation.allAgree(1, three, [2, 3]), false);
@@ -142,7 +142,7 @@ describe('a Region with nothing to do', () => {
     assert.equal(hibernation.allAgree(1, three, [3]), false);
   });
 
-  it('counts in its sleep until it has waited eight ticks with the first after it', () => {
+  it('counts missed ticks while it hibernates, up to eight with the first tick after it', () => {
     assert.equal(countsAsleep(5, 1, 10, 2), true);
     assert.equal(countsAsleep(6, 1, 10, 2), false);
     assert.equal(countsAsleep(5, 2, 10, 2), false);

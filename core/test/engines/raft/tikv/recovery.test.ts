@@ -22,7 +22,7 @@ describe('a leader by force', () => {
 describe('unsafe recovery', () => {
   const none = { learnersOnly: 0, merging: 0, withoutQuorum: 0, emptyRanges: 0 };
 
-  it('does what there is to do, in order', () => {
+  it('runs the necessary steps in order', () => {
     assert.deepEqual(recoveryStages(none), ['collect reports', 'finished']);
     assert.deepEqual(recoveryStages({ ...none, withoutQuorum: 3, emptyRanges: 1 }), [
       'collect reports',
@@ -39,7 +39,7 @@ describe('unsafe recovery', () => {
     ]);
   });
 
-  it('has a voter lead before a learner, and TiKV before TiFlash', () => {
+  it('prefers a voter to a learner as the leader, and TiKV to TiFlash', () => {
     const voter: Survivor = { store: 3, isTiFlash: false, isLearner: false };
     const learner = { ...voter, store: 2, isLearner: true };
     const columns = { ...voter, store: 1, isTiFlash: true };

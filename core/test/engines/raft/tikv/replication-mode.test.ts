@@ -5,7 +5,7 @@ import { tikvSettings } from '#core/engines/raft/settings';
 import { TestGroup } from '../group';
 
 describe('DR auto-sync at a Region', () => {
-  it('waits with the commit for the other site, and catches up by majority', () => {
+  it('commits only with the other site while in sync, and otherwise by majority', () => {
     const group = new TestGroup(configurationOf([1, 2, 3]), tikvSettings);
     group.elect(1);
     const leader = group.node(1);

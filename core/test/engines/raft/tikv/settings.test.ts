@@ -48,12 +48,12 @@ describe('how TiKV drives Raft', () => {
   it('takes a longer election timeout', () =>
     assert.ok(areValidSettings({ ...newest, minElectionTicks: 50, maxElectionTicks: 60 })));
 
-  it('draws from the election timeout to twice of it, unless it is told otherwise', () => {
+  it('draws timeouts between one and two election timeouts by default', () => {
     assert.deepEqual(electionRange(newest), [10, 20]);
     assert.deepEqual(electionRange({ ...newest, minElectionTicks: 50, maxElectionTicks: 60 }), [50, 60]);
   });
 
-  it('calls a member down no sooner than after two checks, where it may be asleep', () => {
+  it('reports a member as down no sooner than after two checks if it may hibernate', () => {
     const hasty = { ...newest, maxPeerDownMs: 60_000 };
     assert.equal(peerDownMs(newest), 600_000);
     assert.equal(peerDownMs(hasty), 600_000);

@@ -6,7 +6,7 @@ import { dumpCode } from '#core/input/formats/pd/messages';
 import { pagesOf } from '../../../examples/pages';
 
 describe('what the readers of dumps report', () => {
-  it('is described, each once', () => {
+  it('has exactly one description for each code', () => {
     assert.deepEqual(dumpDescribed.map(({ code }) => code).sort(), Object.values(dumpCode).sort());
   });
 

@@ -46,7 +46,7 @@ describe('pd-ctl store', () => {
     });
   }
 
-  it('reads labels as a list and as a map, and tells TiFlash by its engine', () => {
+  it('reads labels as a list and as a map, and recognises TiFlash by its engine', () => {
     const listed = storesOf(store({ labels: [{ key: 'engine', value: 'tiflash' }] }))[0];
     assert.equal(listed?.isTiFlash, true);
     const mapped = storesOf(store({ labels: { zone: 'z1' } }))[0];
@@ -57,7 +57,7 @@ describe('pd-ctl store', () => {
     assert.deepEqual(storesOf(store({ labels: null }))[0]?.labels, []);
   });
 
-  it('passes over the line that tiup writes before, and a byte order mark', () => {
+  it('skips the line that tiup prints first, and a byte order mark', () => {
     const text = `\uFEFFStarting component ctl: /home/tidb/.tiup/ctl pd store\n${store({})}\n`;
     const [found] = storesOf(text);
     assert.equal(found?.id, 1);
@@ -74,7 +74,7 @@ const region = (id: number, peers: readonly object[]) => ({
 });
 
 describe('pd-ctl region', () => {
-  it('reads peers with their roles, in the words of all versions', () => {
+  it('reads peers with their roles, as all versions spell them', () => {
     const peers = [
       { store_id: 1, role_name: 'Voter' },
       { store_id: 2, role: 1, role_name: 'Learner', is_learner: true },
@@ -106,7 +106,7 @@ describe('pd-ctl region', () => {
     );
   });
 
-  it('reads a quarter of a million Regions in a pass, and forgets a cut one', () => {
+  it('reads 250,000 Regions, and refuses a truncated dump', () => {
     const rows = Array.from({ length: 250_000 }, (_, id) => region(id, [{ store_id: 1 + (id % 5) }]));
     const text = JSON.stringify({ count: rows.length, regions: rows });
     const whole = readDump('region.json', text);

@@ -55,7 +55,7 @@ const region = fc.record(
 );
 
 describe('a dump of Regions that is read in pieces', () => {
-  it('tells the same wherever it is cut, also where it breaks off or is no JSON', () => {
+  it('gives the same result for any piece size, also if it is truncated or not JSON', () => {
     const style = fc.constantFrom(undefined, 2);
     const cuts = fc.array(fc.nat(5000), { maxLength: 30 });
     fc.assert(

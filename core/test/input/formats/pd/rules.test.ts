@@ -50,7 +50,7 @@ const bundle = fc.record({
 describe('formats/pd/rules', () => {
   runFixtures(join(import.meta.dirname, 'testdata'), { check: checkCommand });
 
-  it('reads whatever stands in the fields, and what it reads PD could take', () => {
+  it('accepts any value in the fields, and returns only rules that PD could accept', () => {
     fc.assert(
       fc.property(fc.oneof(fc.array(rule), rule, fc.array(bundle), bundle), (root) => {
         const { rules } = readParsed(parseFile('rules.json', JSON.stringify(root)));

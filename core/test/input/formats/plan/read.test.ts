@@ -45,7 +45,7 @@ function told(text: string): string[] {
 }
 
 describe('a plan', () => {
-  it('is read whole, each value with its place', () => {
+  it('is read completely, with the position of each value', () => {
     const { plan, findings } = read(wholePlan);
     assert.deepEqual(findings, []);
     assert.equal(plan.version?.value, 'v8.5.0');
@@ -255,14 +255,14 @@ each other',
   for (const [text, expected] of faults)
     it(`with a fault: ${text}`, () => assert.deepEqual(told(`${text}\n`), expected));
 
-  it('keeps what can be read beside a fault', () => {
+  it('keeps the readable values if another value is wrong', () => {
     const { plan, findings } = read('workload: {data: 500 Gb, qps: 100}\n');
     assert.equal(findings.length, 1);
     assert.equal(plan.workload.data, undefined);
     assert.equal(plan.workload.qps?.value.mid, 100);
   });
 
-  it('is recognised by what it holds', () => {
+  it('is recognised by its content', () => {
     const is = (text: string, path: string) => isPlan(parseFile(path, text));
     assert.ok(is(wholePlan, 'a.yaml'));
     assert.ok(is('workload: {data: 5 GB}', 'x.plan.yaml'));
@@ -273,7 +273,7 @@ each other',
     assert.ok(!is('apiVersion: v1\nworkload: {data: 1}\nobjectives: {rto: 1}', 'x.yaml'));
   });
 
-  it('never throws, whatever stands in it', () => {
+  it('never throws for any content', () => {
     const lines = wholePlan.split('\n');
     fc.assert(
       fc.property(
@@ -318,7 +318,7 @@ each other',
 });
 
 describe('the rows of the plan', () => {
-  it('have descriptions in both languages, examples that are right, and paths of their own', () => {
+  it('have descriptions in both languages, valid examples and unique paths', () => {
     const paths = planKeys.map(({ path }) => path);
     assert.deepEqual(paths, [...new Set(paths)]);
     for (const { path, description, type, example } of planKeys) {

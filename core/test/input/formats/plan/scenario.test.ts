@@ -29,7 +29,7 @@ function told(text: string): string[] {
 }
 
 describe('a scenario', () => {
-  it('is read whole, its events in the order of their times', () => {
+  it('is read completely, with its events sorted by time', () => {
     const { scenario, findings } = readScenario(parseFile('a.scenario.yaml', whole));
     assert.deepEqual(findings, []);
     assert.equal(scenario.topology?.value, 'topology.yaml');
@@ -137,7 +137,7 @@ years. Is the unit correct?',
     it(`with a fault: ${text.replace('\n', ' / ')}`, () => assert.deepEqual(told(`${text}\n`), expected));
   }
 
-  it('is recognised by what it holds', () => {
+  it('is recognised by its content', () => {
     const is = (text: string, path: string) => isScenario(parseFile(path, text));
     assert.ok(is(whole, 'x.yaml'));
     assert.ok(is('topology: a.yaml', 'x.scenario.yaml'));

@@ -79,7 +79,7 @@ const sql = fc.oneof(
 describe('formats/sql', () => {
   runFixtures(join(import.meta.dirname, 'testdata'), { check: checkCommand, rules: rulesCommand });
 
-  it('reads any text, and every place lies in it', () => {
+  it('reads any text, and every position is inside the text', () => {
     fc.assert(
       fc.property(sql, (text) => {
         const { findings } = readSql({ path: 'a.sql', text, start: 0 });
@@ -89,7 +89,7 @@ describe('formats/sql', () => {
     );
   });
 
-  it('cuts tokens that do not overlap and lose nothing but space and comments', () => {
+  it('makes tokens that do not overlap and omit only white space and comments', () => {
     fc.assert(
       fc.property(sql, (text) => {
         let last = 0;
@@ -101,7 +101,7 @@ describe('formats/sql', () => {
     );
   });
 
-  it('takes what no sane file holds', () => {
+  it('handles 500,000 repeats of a quote, comment or bracket', () => {
     for (const text of ['"', '/* ', '`', "'\\", '(', 'a', '-', ' ']) {
       const { isOurs } = readSql({ path: 'a.sql', text: text.repeat(500_000), start: 0 });
       assert.equal(isOurs, false);

@@ -19,7 +19,7 @@ describe('directories', () => {
     assert.equal(absDir('tidb', '/deploy/'), '/deploy');
   });
 
-  it('lie in their parents', () => {
+  it('are listed with all their parents', () => {
     assert.deepEqual(withParents('/a/b'), ['/a/b', '/a', '/']);
     assert.deepEqual(withParents('/'), ['/']);
     assert.deepEqual(withParents('a'), ['a']);
@@ -27,13 +27,13 @@ describe('directories', () => {
 });
 
 describe('versions and retention', () => {
-  it('have a feature from its release on', () => {
+  it('support a feature from its release on', () => {
     const before = ['latest', 'v6.1.7', 'v6.2.0-alpha', 'v6.2.0-rc.1'];
     const since = ['v6.2.0', 'v6.2.1-rc', 'v6.10.0', 'nightly', 'v6.2.0-alpha-nightly-20220801'];
     assert.deepEqual([...before, ...since].filter(supportsTiKVCdc), since);
   });
 
-  it('keep metrics for whole days and up to whole sizes', () => {
+  it('accept retention only in whole days and whole sizes', () => {
     assert.deepEqual(['15d', '0d', '2w', ''].map(retentionTime), ['15d', '30d', '30d', '30d']);
     assert.deepEqual(['20gb', '1.5GB', '512'].map(retentionSize), ['20GB', '', '']);
   });

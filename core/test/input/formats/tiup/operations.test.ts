@@ -81,7 +81,7 @@ describe('what check and change say to an operation of TiUP', () => {
     });
   }
 
-  it('accepts what is right', () => {
+  it('accepts valid input', () => {
     for (const operation of ['parse', 'deploy', 'init-config'] as const) {
       assert.deepEqual(ask(operation, running).refusals, []);
     }
@@ -113,7 +113,7 @@ describe('what check and change say to an operation of TiUP', () => {
     });
   }
 
-  it('takes nothing for a list’s entry, and reports a field of a newer TiUP', () => {
+  it('accepts null as a list entry, and reports a field of a newer TiUP', () => {
     const lists =
       'monitoring_servers:\n  - host: a\n    additional_args: [~]\n    external_alertmanagers: [~]\n';
     assert.deepEqual(ask('parse', lists).refusals, []);
@@ -121,7 +121,7 @@ describe('what check and change say to an operation of TiUP', () => {
     assert.equal(ask('parse', newer).refusals[0]?.kind, 'unknown-field');
   });
 
-  it('asks the version of what came later', () => {
+  it('refuses a field that the cluster’s version does not have', () => {
     const cdc = `${pd}cdc_servers:\n  - {host: a, ticdc_cluster_id: c1}\n`;
     const kinds = (version: string) => ask('init-config', cdc, { version }).refusals.map(({ kind }) => kind);
     assert.deepEqual(kinds('v6.1.0'), ['version-gate']);
@@ -129,7 +129,7 @@ describe('what check and change say to an operation of TiUP', () => {
     assert.deepEqual(kinds('nightly'), []);
   });
 
-  it('puts a scale-out on the running cluster, with its settings and without the file’s', () => {
+  it('merges a scale-out into the running cluster, and ignores the file’s global settings', () => {
     const grown = ask('scale-out', 'global: {x: 1}\ntikv_servers:\n  - host: 10.0.1.5\n', { base: running });
     assert.deepEqual(grown.refusals, []);
     assert.ok(grown.topology);
@@ -160,7 +160,7 @@ describe('what check and change say to an operation of TiUP', () => {
     });
   }
 
-  it('keeps the last PD and TiKV in a scale-in', () => {
+  it('refuses to scale in the last PD or TiKV', () => {
     const answer = (...nodes: string[]) => ask('scale-in', running, { nodes }).refusals.length;
     assert.equal(answer('10.0.1.4:9000'), 0);
     assert.equal(answer('10.0.1.2:20160', '10.0.1.3:20160'), 1);

@@ -61,7 +61,7 @@ describe('readTableSizes', () => {
     assert.deepEqual([table?.rows, table?.dataBytes], [10, 32_768]);
   });
 
-  it('warns where the sizes are too small', () => {
+  it('warns if the sizes are too small', () => {
     const row = { data_length: '16384', index_length: '0' };
     const counts = [row, { data_length: '16384' }, { ...row, row_format: 'Compressed' }].map(
       (one) => partOf(one).warnings?.length,

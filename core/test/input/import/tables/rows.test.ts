@@ -113,7 +113,7 @@ describe('the rows of a pasted table', () => {
       .map((_, at) => `t${at}=${at + 10}`)
       .join(' ');
 
-  it('are all read, whatever the comments hold', () => {
+  it('are all read, whatever their comments contain', () => {
     const forms = fc.constantFrom(tsv, raw, quotedTabs, wrappings.commas ?? tsv, wrappings.semicolons ?? tsv);
     fc.assert(
       fc.property(tables, forms, (rows, print) => assert.equal(outcomeOf(print(rows))[0], wanted(rows))),
@@ -121,7 +121,7 @@ describe('the rows of a pasted table', () => {
     );
   });
 
-  it('are never lost in silence, wherever other lines come between them', () => {
+  it('are never dropped silently if other lines come between them', () => {
     const forms = fc.constantFrom(raw, quotedTabs, ...Object.values(wrappings));
     const others = fc.array(fc.constantFrom('', note, 'Archive', 'Old tables', '$ ls', '--', '"', '归档'), {
       minLength: 1,

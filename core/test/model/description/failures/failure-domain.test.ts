@@ -43,7 +43,7 @@ const rows: readonly { readonly fail: string; readonly ids?: string; readonly pr
 ];
 
 describe('a label that PD was not told of', () => {
-  it('is a failure domain all the same', () => {
+  it('is still a failure domain', () => {
     const untold = describedBy(
       text.replace(/server_configs:\n.*\n.*\n/, '').replaceAll('topology.kubernetes.io/zone', 'zone'),
     );

@@ -83,7 +83,7 @@ describe("TiKV's Raft settings in force", () => {
     assert.deepEqual(raftstoreOf(clusterOf(topology('', [], version))), raftstoreDefaults('v5.0.0'));
   });
 
-  it('a manifest for Kubernetes', () => {
+  it('reads the settings from a Kubernetes manifest', () => {
     const manifest = `apiVersion: pingcap.com/v1alpha1
 kind: TidbCluster
 metadata: { name: basic }
