@@ -27,7 +27,7 @@ const tildeLines = ({ files }: ReturnType<typeof checked>) =>
     .filter(({ code }) => code === 'tiup/tilde-dir')
     .map((finding) => [finding, ...finding.related].map(({ range }) => range.start.line + 1));
 
-describe('one habit gives one finding', () => {
+describe('a repeated mistake gives one finding', () => {
   const silenced = withDirs('~/a', '~/b', '~/c', '~/d').replace(
     '    data_dir: ~/a',
     '    # regionwise-disable-next-line tiup/tilde-dir\n$&',

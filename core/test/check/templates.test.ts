@@ -113,7 +113,7 @@ const engines: readonly (readonly [name: string, fill: (name: string) => string]
 
 describe('templates', () => {
   for (const [name, fill] of engines) {
-    it(`of ${name} are told once, whatever they stand for`, () => {
+    it(`of ${name} are reported once, whatever value they replace`, () => {
       const [file] = check([{ path: 'topology.yaml', text: everywhere(fill) }], { language: 'en' }).files;
       const findings = file?.findings ?? [];
       assert.deepEqual(

@@ -31,7 +31,7 @@ function failed(files: readonly InputFile[], expression: string) {
     : undefined;
 }
 
-describe('ways out of an unknown', () => {
+describe('the suggestions for an unknown fact', () => {
   const plans = [
     undefined,
     'version: v8.5.0',

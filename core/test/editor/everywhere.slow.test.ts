@@ -30,7 +30,7 @@ describe('help at every place of the samples', () => {
   for (const { path, text } of samples) {
     const analysis = analyse([{ path, text }], { language: 'en' });
 
-    it(`${path}: every key is offered where it stands, and told`, () => {
+    it(`${path}: every key is offered at its position, and has a hover`, () => {
       for (const { key, at } of keysOf(text)) {
         const context = contextAt(analysis, path, text, at, 'en');
         const offers = context === undefined ? [] : topologyCompletions(context);
@@ -44,7 +44,7 @@ describe('help at every place of the samples', () => {
       }
     });
 
-    it(`${path}: a text that breaks off anywhere gets offers in its last line, and no fault`, () => {
+    it(`${path}: a text truncated anywhere gets completions in its last line, without an exception`, () => {
       for (let end = step; end < text.length; end += step) {
         const part = text.slice(0, end);
         const broken = analyse([{ path, text: part }], { language: 'en' });

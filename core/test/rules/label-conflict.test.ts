@@ -68,7 +68,7 @@ describe('the place that a plan gives a store', () => {
     ['z3', true],
     ['z1', false],
   ] as const) {
-    it(`${hasTick ? 'keeps' : 'takes'} the tick of every command with ${zone} for a store in z3`, () => {
+    it(`${hasTick ? 'keeps' : 'removes'} the tick of every command with ${zone} for a store in z3`, () => {
       const files = planned(zoned(3, 1), `10.0.3.1: { labels: { zone: ${zone} } }`);
       const fail = { ...options, fail: 'zone=z2', seed: 1 };
       const answers = [

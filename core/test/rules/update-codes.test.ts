@@ -6,7 +6,7 @@ import { describedBy } from '#core/rules/documented';
 import { updateCodes } from '#core/rules/k8s/update-codes';
 import { pagesOf } from '../examples/pages';
 
-describe('what is told of an update', () => {
+describe('the findings about an update', () => {
   const updates = new Set(updateCodes.map(({ code }) => code));
 
   for (const { code, severity, example } of pagesOf(updateCodes)) {
@@ -15,7 +15,7 @@ describe('what is told of an update', () => {
       return (byFile.get(example.path) ?? []).filter((finding) => updates.has(finding.code));
     };
 
-    it(`${code}: the bad example has it, the good one nothing, and one short token is underlined`, () => {
+    it(`${code}: only the wrong example has the finding, and one short token is underlined`, () => {
       const found = told(example.bad);
       assert.deepEqual(
         found.map((finding) => [finding.code, finding.severity]),

@@ -177,7 +177,7 @@ describe('the installed command', () => {
   });
 });
 
-describe('what a person reads', () => {
+describe('the text output', () => {
   const desk = new Desk();
   after(() => desk.clear());
 

@@ -39,7 +39,7 @@ const further: Readonly<Record<string, readonly string[]>> = {
   change: ['before'],
 };
 
-describe('what a file hides in its names', () => {
+describe('hidden characters in the names of a file', () => {
   const desk = new Desk().write({
     [`one/${name}.yaml`]: topology,
     'schema.sql': `CREATE TABLE \`${name}\` (id bigint AUTO_INCREMENT PRIMARY KEY);\n`,

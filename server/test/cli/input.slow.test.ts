@@ -52,7 +52,7 @@ describe('the input of the command', () => {
     ['UTF-16', Buffer.from(chinese, 'utf16le').swap16()],
   ];
   for (const [encoding, content] of legacy) {
-    it(`is read in ${encoding} without a mark, and told that TiUP does not`, () => {
+    it(`is read in ${encoding} without a byte order mark, with a finding that TiUP cannot read it`, () => {
       desk.write({ 'a.yaml': content, 'b.yaml': chinese });
       const [a, b] = check(['a.yaml', 'b.yaml']).files;
       const [told, ...others] = a?.findings ?? [];

@@ -22,7 +22,7 @@ describe('a file that is read piece by piece', () => {
     ['nothing', ''],
   ];
   for (const [name, written] of texts) {
-    it(`is the text that its bytes are, from any offset: ${name}`, () => {
+    it(`decodes to the same text from any offset: ${name}`, () => {
       const path = join(folder, 'region.json');
       const bytes = Buffer.from(written);
       writeFileSync(path, bytes);

@@ -22,7 +22,7 @@ const odd: Readonly<Record<string, (path: string) => void | Promise<void>>> = {
   'a folder': (path) => mkdirSync(path),
 };
 
-describe('what stands beside a topology and is no file', () => {
+describe('a path beside a topology that is not a regular file', () => {
   const files = { 'a/topology.yaml': topologyText(3, 2), 'state/store.json': stores };
   const [plain, desk] = [new Desk().write(files), new Desk().write(files)];
   before(async () => {

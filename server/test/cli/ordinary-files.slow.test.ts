@@ -171,7 +171,7 @@ describe('a topology as people save it', () => {
   }
 
   for (const [slip, { where, change, code }] of Object.entries(slips)) {
-    it(`names ${slip} at its line, and answers as if it were mended`, () => {
+    it(`names ${slip} at its line, and answers as if it were fixed`, () => {
       fc.assert(
         fc.property(ways, fc.nat(), (way, chosen) => {
           const lines = write({ ...way, note: '', quote: '' }).split('\n');

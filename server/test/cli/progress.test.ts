@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { Progress } from '../../src/cli/progress';
 
-describe('how far a long run is', () => {
+describe('the progress of a long run', () => {
   /** Every 100 ms so far; `share` of the whole, or no share. */
   const said = (seconds: number, share?: (ms: number) => number) => {
     const lines: string[] = [];

@@ -77,7 +77,7 @@ describe('the settings of a folder', () => {
     ['- ignore\n', 'settings/wrong-type', /map/],
   ];
   for (const [text, wanted, says] of slips) {
-    it(`${JSON.stringify(text)} is told, and silences nothing that it cannot mean`, () => {
+    it(`${JSON.stringify(text)} is reported, and silences nothing unintended`, () => {
       desk.write({ 't.yaml': slip, '.regionwise.yaml': text });
       const got = check('t.yaml');
       const mine = got.found.filter(({ path }) => path === '.regionwise.yaml');

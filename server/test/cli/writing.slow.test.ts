@@ -43,7 +43,7 @@ describe('a file that a command writes', () => {
       assert.deepEqual(readdirSync(at('out')), ['old']);
     });
 
-    it(`takes the place of the old one, with its mode and behind its links: ${writer}`, () => {
+    it(`replaces the old file, keeps its mode and follows its links: ${writer}`, () => {
       chmodSync(at('out/old'), 0o666);
       symlinkSync('out/old', at('link'));
       symlinkSync('out/new', at('ahead'));
@@ -93,17 +93,17 @@ describe('standard output', () => {
   after(() => desk.clear());
 
   for (const command of ['check a.yaml', 'survive a.yaml --format json', 'explain', '--help'] as const) {
-    it(`that is full is named: ${command}`, () => {
+    it(`is reported if it is full: ${command}`, () => {
       const { code, err } = desk.shell(`regionwise ${command} >/dev/full`);
       assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (ENOSPC)\n']);
     });
 
-    it(`that takes only the beginning is named: ${command}`, () => {
+    it(`is reported if it accepts only a part of the output: ${command}`, () => {
       const { code, err } = desk.shell(`ulimit -f 1; regionwise ${command} >short`);
       assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (EFBIG)\n']);
     });
 
-    it(`that nobody reads any more is left alone: ${command}`, () => {
+    it(`is ignored once its reader has gone: ${command}`, () => {
       assert.equal(desk.shell(`regionwise ${command} | head -c 1`).err, '');
     });
   }

@@ -31,7 +31,7 @@ function shown(answer: unknown, way = ''): string[] {
 const start = { line: 0, character: 0 };
 const whole = { start, end: { line: 9999, character: 0 } };
 
-describe('language server: what a file hides in its names', () => {
+describe('language server: hidden characters in the names of a file', () => {
   for (const [what, text] of Object.entries({ topology, manifest })) {
     it(`is only shown in answers about a ${what}`, async () => {
       const client = await LanguageClient.ready();

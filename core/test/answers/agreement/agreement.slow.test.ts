@@ -4,7 +4,7 @@ import { runs } from '../../../../tools/mocha/runs';
 import { questions } from './drawn';
 import { contradiction } from './stories';
 
-describe('one cluster, one story', () => {
+describe('the commands on one cluster', () => {
   it('simulate, survive and why agree on what is unavailable and on whether copies are repaired', () => {
     fc.assert(
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),

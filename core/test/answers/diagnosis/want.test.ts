@@ -21,7 +21,7 @@ function isOtherwise(want: Want): boolean {
   return want.what !== 'blocked' || want.isTemporary || want.stores.length === 0;
 }
 
-describe('what a Region wants', () => {
+describe('the repair that a Region needs', () => {
   it('is granted exactly if PD’s patrol creates an operator', () => {
     fc.assert(
       fc.property(scenes, ({ stores, rules, region }) => {
@@ -53,7 +53,7 @@ describe('what a Region wants', () => {
   };
 
   for (const [reason, cure] of Object.entries(cures)) {
-    it(`is given once ${reason} is gone`, () => {
+    it(`is granted once ${reason} is gone`, () => {
       let met = 0;
       fc.assert(
         fc.property(scenes, ({ stores, rules, region }) => {

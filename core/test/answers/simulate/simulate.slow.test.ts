@@ -81,7 +81,7 @@ describe('simulate', () => {
     ['host=z1h2', 'have all their copies again'],
     ['host=z1h2,host=z2h2', 'have all their copies again, except those without a quorum'],
   ] as const) {
-    it(`tells which Regions are whole after ${fail}`, () => {
+    it(`reports which Regions are intact after ${fail}`, () => {
       const { events } = play(zoned(3, 3), fail, { untilMs: 7 * 24 * 60 * minute }, tb);
       const told = events.filter((event) => event.what.startsWith('have all their copies'));
       assert.deepEqual(
@@ -167,7 +167,7 @@ describe('simulate', () => {
       says: /Whether a TiDB server is left is not known: the zone of 10\.9\.9\.9/,
     },
   ]) {
-    it(`takes no ${role} of unknown place for an outage, and says how to tell where it stands`, () => {
+    it(`takes no ${role} of unknown location for an outage, and says how to give its location`, () => {
       const { verdict, client } = play(elsewhere(role), 'zone=z1');
       assert.equal(verdict.ok, true);
       assert.match(verdict.sentence, says);

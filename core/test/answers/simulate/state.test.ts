@@ -69,7 +69,7 @@ function played(dumps: Readonly<Record<string, string>>, fail = 'machine=10.0.0.
   return answer.result;
 }
 
-describe('a play that begins where dumps say', () => {
+describe('a simulation that starts from dumps', () => {
   it('starts with the peers, leaders and used bytes of the dumps', () => {
     const result = played({
       'store.json': stores([{ used: '500GiB' }, {}, {}, { used: '1GiB' }]),
@@ -145,7 +145,7 @@ describe('a play that begins where dumps say', () => {
   });
 });
 
-describe('a play with several things to repair', () => {
+describe('a simulation with several things to repair', () => {
   it('moves the copies off a store that is being scaled in, also if no Region is dumped', () => {
     const shown = [{}, { state: 'Offline' }, {}, {}];
     const { stores: after } = played({ 'store.json': stores(shown) }, 'machine=10.0.5.1');

@@ -43,7 +43,7 @@ ${drawn.isMeasured ? `observed: { storeUsed: ${storeUsed} B, qps: ${drawn.qps}, 
   return answer.result;
 }
 
-describe('what a cluster takes', () => {
+describe('the most data and QPS of a cluster', () => {
   it('needs no more nodes just below the limit of a resource, and more nodes just above it', () => {
     const property = fc.property(clusters, fc.constantFrom('data', 'qps' as const), (drawn, key) => {
       const limit = sized(drawn).headroom[key];

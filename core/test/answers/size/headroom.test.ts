@@ -20,7 +20,7 @@ hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }`;
   return limit && { most: limit.most.mid, resource: limit.resource };
 }
 
-describe('what an empty or idle cluster takes', () => {
+describe('the most data and QPS of an empty or idle cluster', () => {
   const rows = [
     ['data', 'data: 0 GB', ''],
     ['data', 'data: 0 GB', 'storeUsed: 1 GB'],

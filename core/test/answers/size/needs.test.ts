@@ -174,7 +174,7 @@ describe('the bottleneck', () => {
   });
 });
 
-describe('what all that costs', () => {
+describe('the cost of the needed nodes', () => {
   const tikv = { zones: 3, tikv: 3 };
   const s3 = `workload: { data: 1 TB, tables: [{ name: a, rows: 1e9, row: 1 kB, tiflash: 1 }] }\nformulas: { compression_ratio: 1, space_amplification: 1 }\n`;
   const nodes = (mode: string, count: number, from: number) =>

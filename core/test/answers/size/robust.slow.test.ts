@@ -48,7 +48,7 @@ formulas: { ${of.name}: ${of.formula} }
 `,
   );
 
-describe('sizing of what cannot be', () => {
+describe('sizing with impossible values', () => {
   it('gives only finite figures, and never throws', () => {
     fc.assert(
       fc.property(fc.constantFrom(...topologies), plans, (topology, plan) => {

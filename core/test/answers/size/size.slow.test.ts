@@ -130,7 +130,7 @@ describe('stores needed', () => {
   });
 });
 
-describe('what the disks take', () => {
+describe('the most data that the disks hold', () => {
   it('is the disk space below PD’s low-space line, divided by the replicas', () => {
     const result = sized(topology(9, 3), `${disk}${plainFormulas}`);
     assert.equal(value(result, 'storage.usable'), (9 * 2e12 * 0.8) / 3);

@@ -10,7 +10,7 @@ const zoneAndHost = { 'replication.location-labels': '[zone, host]' };
 /** Two stores on each of three machines. */
 const six = [1, 1, 2, 2, 3, 3];
 
-describe('survive: what the issue of two stores on each of three machines is about', () => {
+describe('survive: two stores on each of three machines', () => {
   it('without labels, losing a machine takes C(4,1)/C(6,3) of the Regions offline', () => {
     const result = survive(topology({ pd, tidb, stores: six.map((machine) => `10.0.0.${machine}`) }));
     const found = failure(result, 'machine=10.0.0.1');

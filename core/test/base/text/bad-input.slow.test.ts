@@ -321,7 +321,7 @@ describe('text/parse: bad input', () => {
     ['indentation', Array.from({ length: 400 }, (_, depth) => `${' '.repeat(depth)}a:`).join('\n')],
     ['explicit keys', '? '.repeat(100_000)],
   ] as const) {
-    it(`refuses nesting without end: ${name}`, () => {
+    it(`refuses unbounded nesting: ${name}`, () => {
       const file = parseFile('x.yaml', text);
       assert.ok(file.problems.some(({ code }) => code === 'yaml/too-deep'));
     });

@@ -56,7 +56,7 @@ describe('findings/syntax', () => {
   }
 
   for (const { code, severity, example } of pagesOf(syntaxCodes)) {
-    it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
+    it(`${code}: only the wrong example has the finding, and a fix removes it`, () => {
       const findings = (text: string) => syntaxFindings(parseFile(example.path, text));
       const found = findings(example.bad);
       assert.deepEqual(

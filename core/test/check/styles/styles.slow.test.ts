@@ -160,7 +160,7 @@ describe('an edit does the same in every style of YAML', () => {
   for (const { code, example } of pagesOf(documented)) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm)) continue;
-    it(`the fixes for the example of ${code}`, () =>
+    it(`the fixes for the example of ${code} have the same effect`, () =>
       fc.assert(
         fc.property(styles, fc.nat(), (style, seed) => compare(offeredFixes, files, style, seed)),
         runs(10),

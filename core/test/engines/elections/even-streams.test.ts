@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { evenStreams } from '#core/engines/elections/even-streams';
 
-describe('streams that share their luck', () => {
+describe('stratified random streams', () => {
   it('cover each part of the range exactly once in each draw', () => {
     const streams = evenStreams(1, 'test', 50);
     const parts = Array.from({ length: 50 }, (_, part) => part);

@@ -16,7 +16,7 @@ function times(failover: Failover, plays: number): readonly number[] {
   return all.sort((one, other) => one - other);
 }
 
-describe('the loss of a leader, played by Raft', () => {
+describe('the loss of a leader, simulated with Raft', () => {
   const rows: readonly (readonly [string, Failover, number, number])[] = [
     ['written to, process ended', written, 8 * second, 25 * second],
     ['asleep, process ended', asleep, 2 * second, 25 * second],

@@ -18,7 +18,7 @@ function afterSleep(lostFirst: boolean): readonly number[] {
   return times.sort((one, other) => one - other);
 }
 
-describe('a Region that is played', () => {
+describe('a simulated Region', () => {
   it('has similar times whether its leader hibernates or is gone', () => {
     const [asleep, gone] = [afterSleep(false), afterSleep(true)];
     for (const at of [50, 125, 250, 375, 450]) {

@@ -39,7 +39,7 @@ const everySaid = (check: (choose: Choose) => CheckResult) => {
   return [...new Set(all)].sort().join(', ');
 };
 
-describe('what is equally right', () => {
+describe('a choice between equally valid options', () => {
   it('is enumerated completely', () => {
     const outcomes = everyOutcome((choose) => {
       const first = choose(['a', 'b']);
@@ -332,7 +332,7 @@ describe('a decision explained', () => {
   });
 });
 
-describe('clusters that make no sense', () => {
+describe('the checkers on invalid clusters', () => {
   it('add peers only on existing stores, and terminate', () => {
     const odd = fc.oneof(
       drawn.stores,

@@ -117,7 +117,7 @@ describe('DR auto-sync leaves `sync`', () => {
   });
 });
 
-describe('DR auto-sync goes round', () => {
+describe('the cycle of DR auto-sync’s states', () => {
   const lost = sites('e e e w! w!');
   const all = sites('e e e w w');
 

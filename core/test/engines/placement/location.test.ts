@@ -24,7 +24,7 @@ describe('location', () => {
     { a: ['', 'r1', 'h1'], b: ['z2', 'r1', 'h2'], level: 2, score: 1 },
   ];
   for (const { a, b, level, score } of rows) {
-    it(`${a.join('/')} and ${b.join('/')} part at ${level}: ${score}`, () => {
+    it(`${a.join('/')} and ${b.join('/')} diverge at ${level}: ${score}`, () => {
       assert.equal(compareLocation(a, b), level);
       assert.equal(pairScore(a, b), score);
     });

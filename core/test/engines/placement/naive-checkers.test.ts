@@ -19,7 +19,7 @@ function decisions(check: (choose: Choose) => Operator | undefined): readonly st
   return [...new Set(all)].sort();
 }
 
-describe('the checkers decide as their second writing does', () => {
+describe('the checkers agree with a naive implementation', () => {
   it('with placement rules', () => {
     const withVoters = drawn.rules.map((rules) => [rule('voters', { index: -1 }), ...rules]);
     fc.assert(

@@ -36,7 +36,7 @@ describe('low space', () => {
   }
 });
 
-describe('what a store is', () => {
+describe('a store', () => {
   it('is up while it is preparing or serving', () => {
     const states: readonly NodeState[] = ['Preparing', 'Serving', 'Removing', 'Removed'];
     const up = states.filter((nodeState) => isUp(store(1, '', { nodeState })));

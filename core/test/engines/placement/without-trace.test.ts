@@ -34,7 +34,7 @@ function assertSame(cluster: ClusterView, check: (view: ClusterView, choose: Cho
 /** Some lack a copy, or have one on a store that is gone; the same view answers for several. */
 const regions: fc.Arbitrary<readonly Region[]> = fc.array(drawn.regions, { minLength: 1, maxLength: 4 });
 
-describe('what nobody listens to is decided as what is traced', () => {
+describe('decisions are the same with and without tracing', () => {
   it('with placement rules', () => {
     fc.assert(
       fc.property(drawn.stores, drawn.rules, regions, fc.boolean(), (stores, rules, all, enableWitness) => {

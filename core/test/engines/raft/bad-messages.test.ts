@@ -183,7 +183,7 @@ function check({ id, log, outbox }: RaftNode): void {
   );
 }
 
-describe('a node that gets anything at all', () => {
+describe('a node that receives arbitrary messages', () => {
   const profiles: readonly (readonly [string, Partial<Settings>])[] = [
     ['etcd', etcdSettings],
     ['etcd with pre-vote, quorum check and lease', { preVote: true, checkQuorum: true, leaseReads: true }],

@@ -57,7 +57,7 @@ describe('reads', () => {
   });
 });
 
-describe('a wish for a snapshot', () => {
+describe('a request for a snapshot', () => {
   it('is dropped when its node campaigns', () => {
     const group = groupOf(3, { random: () => 0 });
     group.elect(1);

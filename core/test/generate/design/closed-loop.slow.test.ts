@@ -136,7 +136,7 @@ until: 365 days
   return { path: 'year.scenario.yaml', text };
 }
 
-describe('the recommended design of a drawn wish', function () {
+describe('the recommended design for random requirements', function () {
   this.timeout(600_000);
 
   for (const wish of fc.sample(wishes, { ...runs(10), seed: Number(process.env.SEED ?? 1) }))

@@ -19,7 +19,7 @@ describe('design keeps the leaders in the zone of the application', () => {
     ['tiup', 'zone'],
     ['kubernetes', 'topology.kubernetes.io/zone'],
   ] as const)
-    it(`${platform}: and so meets a p99 that it misses otherwise`, () => {
+    it(`${platform}: the design meets a p99 that it misses otherwise`, () => {
       const { result, files: own } = designed(planOf(', zone: w', 'survive: region, p99: 80 ms'), {
         platform,
       });

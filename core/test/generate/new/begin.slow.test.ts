@@ -139,7 +139,7 @@ describe('a new cluster', () => {
     [{ ...three, data: '10 TB' }, 'data', /\d+ machines are enough/],
   ];
   for (const [answers, id, problem] of refused) {
-    it(`is not made of ${JSON.stringify(answers)}`, () => {
+    it(`is not created from ${JSON.stringify(answers)}`, () => {
       const question = questionOf(begin(answers));
       assert.equal(question.id, id);
       assert.match(question.problem ?? '', problem);

@@ -25,7 +25,7 @@ describe('what the readers report', () => {
     Object.values(scriptCodes).some((one) => one.code === code),
   );
   for (const { code, severity, example } of pagesOf(needTopology)) {
-    it(`${code}: beside a topology the bad example has it, the good one nothing`, () => {
+    it(`${code}: beside a topology only the wrong example has the finding`, () => {
       const path = 'a.scenario.yaml';
       const beside = Object.entries(example.beside).map(([name, text]) => ({ path: name, text }));
       const found = (text: string) =>
@@ -39,7 +39,7 @@ describe('what the readers report', () => {
   for (const { code, severity, example } of pagesOf(
     readerCodes.filter((one) => !needTopology.includes(one)),
   )) {
-    it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
+    it(`${code}: only the wrong example has the finding, and a fix removes it`, () => {
       const findings = (text: string) => findingsOf(text, example.path);
       const found = findings(example.bad);
       assert.deepEqual(

@@ -6,7 +6,7 @@ import { mayBeOurs } from '#core/input/formats/sniff';
 import { documented } from '#core/rules/documented';
 import { pagesOf } from '../../examples/pages';
 
-describe('a look before parsing', () => {
+describe('the quick check before parsing', () => {
   it('accepts every file that Regionwise can read', () => {
     const texts = pagesOf(documented).flatMap(({ example: { path, bad, good } }) => [
       { path, text: bad },

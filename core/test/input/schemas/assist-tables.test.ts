@@ -6,7 +6,7 @@ import { usualKeys } from '#core/input/schemas/config/usual-keys';
 
 describe('tables of configuration keys for writers', () => {
   for (const component of configComponents) {
-    it(`${component}: every usual key is known to the newest release and told in Chinese`, () => {
+    it(`${component}: every usual key is known to the newest release and described in Chinese`, () => {
       for (const key of usualKeys[component]) {
         const known = configKey(component, key);
         assert.ok(known, key);

@@ -20,7 +20,7 @@ function worldOf(): { readonly world: World; readonly stores: readonly number[] 
   return { world, stores: described.stores.map(({ store }) => store.id) };
 }
 
-describe('the cluster while a failure is played', () => {
+describe('the cluster during a simulated failure', () => {
   it('shows schedulers the current state of each Region, from the first change on', () => {
     const { world, stores } = worldOf();
     const drawn = world.drawn((equals) => equals[0]);

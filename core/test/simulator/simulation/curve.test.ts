@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { Curve } from '#core/simulator/simulation/curve';
 
-describe('the curve of a play', () => {
+describe('the curve of a simulation', () => {
   it('ends with the final state, also if the last copy arrives later than it was sent', () => {
     const curve = new Curve<{ underReplicated: number }>();
     const at = (underReplicated: number) => () => ({ underReplicated, usedBytes: [] });

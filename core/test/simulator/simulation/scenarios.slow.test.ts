@@ -215,7 +215,7 @@ describe('expectations', () => {
   }
 });
 
-describe('a scenario that cannot be played', () => {
+describe('a scenario that cannot be simulated', () => {
   const rows: readonly (readonly [readonly string[], RegExp])[] = [
     [['0 s, fail: host=new', `1 h, ${scaleOut}`], /line 4: .*no host “new”/],
     [['1 h, fail: zone=z1', '0 s, heal: zone=z1'], /line 5: zone=z1 is not down/],
@@ -243,7 +243,7 @@ describe('the sentence about two failures', () => {
     ['5 h', /z1h2 and z2h2 fail one after another\. Service returns/],
   ] as const;
   for (const [at, expected] of rows) {
-    it(`tells their order, with the second at ${at}`, () => {
+    it(`gives their order, with the second at ${at}`, () => {
       assert.match(play(['0 s, fail: host=z1h2', `${at}, fail: host=z2h2`]).verdict.sentence, expected);
     });
   }

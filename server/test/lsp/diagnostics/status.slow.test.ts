@@ -24,7 +24,7 @@ describe('language server: status', () => {
     ['', 'topology.yaml', undefined],
   ];
   for (const [text, name, why] of unread) {
-    it(`${why === undefined ? 'is silent about' : 'says why it is none of'} ${JSON.stringify(text)} in ${name}`, async () => {
+    it(`${why === undefined ? 'says nothing about' : 'says why it does not read'} ${JSON.stringify(text)} in ${name}`, async () => {
       const client = await LanguageClient.ready();
       const uri = client.open(text, name);
       // Messages come in their order: the status of the second file is behind that of the first.

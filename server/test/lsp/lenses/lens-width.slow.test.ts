@@ -86,7 +86,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
       });
     }
 
-    it(`drawn clusters (${language})`, () =>
+    it(`holds for random clusters (${language})`, () =>
       fc.assert(
         fc.asyncProperty(questions, fc.boolean(), ({ files }, hasPlan) =>
           assertFit(hasPlan ? files : withoutPlans(files)),

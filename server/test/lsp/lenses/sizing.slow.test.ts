@@ -83,7 +83,7 @@ describe('language server: sizing', () => {
     ['its own line', '# orders\n', 0],
     ['the first line', '', 1],
   ] as const)
-    it(`carries bad news for the key of a section that stands on ${where}`, async () => {
+    it(`carries bad news for the key of a section that is on ${where}`, async () => {
       const text = `${above}tidb_servers:\n  - host: 10.9.0.1\n${healthy.replace(/^tidb_servers:\n(?: .*\n)*/m, '')}`;
       client.openAt('file:///n/a.plan.yaml', 'workload: { qps: 100 }\n');
       const found = await client.ask<CodeLens[]>(

@@ -36,7 +36,7 @@ describe('language server: the overall verdict', () => {
     ['data: 6 TB', /^▲ Add \d+ TiKV by /, /^Survives any one zone$/, 'failures'],
   ] as const;
   for (const [data, worst, other, tab] of pairs)
-    it(`${data}: the second lens and the side bar have the other of survival and capacity`, async () => {
+    it(`${data}: the second lens and the side bar show survival or capacity, whichever the verdict does not`, async () => {
       const plan = sample('topology.plan.yaml').replace(/\bdata: [^,}\n]*/, data);
       const client = await LanguageClient.ready({
         files: new Map([[uri.replace('.yaml', '.plan.yaml'), plan]]),

@@ -64,7 +64,7 @@ describe('language server: scenarios', () => {
     ['policies', 'rules'],
     ['full-disk', 'dumps'],
   ]) {
-    it(`plays a file that is not open as the command line does, with ${what} in another folder`, async () => {
+    it(`simulates a file that is not open as the command line does, with ${what} in another folder`, async () => {
       const path = join(folder, 'closed.scenario.yaml');
       const [, host] =
         /tikv_servers:.*?host: ([\w.-]+)/s.exec(readFileSync(`samples/${sample}/topology.yaml`, 'utf8')) ??

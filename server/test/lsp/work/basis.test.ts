@@ -32,7 +32,7 @@ describe('an answer that the server has kept', () => {
     ['a setting of one store', '100MiB', '200MiB', false],
   ] as const;
   for (const [name, from, to, holds] of edits) {
-    it(`${holds ? 'holds' : 'is worked out again'} after an edit of ${name}`, () => {
+    it(`${holds ? 'is reused' : 'is recomputed'} after an edit of ${name}`, () => {
       assert.equal(basis(topology.replace(from, to)) === basis(topology), holds);
     });
   }

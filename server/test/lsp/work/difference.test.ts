@@ -40,7 +40,7 @@ describe('the lens of a change', () => {
       [state('store'), state('config')],
     ],
   ] as const) {
-    it(`is not there for an unchanged cluster with ${name}`, () => {
+    it(`is absent for an unchanged cluster with ${name}`, () => {
       assert.deepEqual(phrases(text, text, dumps), []);
       assert.deepEqual(phrases(text, `# a note\n${text.replaceAll('\n', '\r\n')}`, dumps), []);
     });

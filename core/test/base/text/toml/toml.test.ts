@@ -71,7 +71,7 @@ const spellings: readonly { readonly style: string; readonly text: string }[] = 
 
 describe('TOML inside YAML', () => {
   for (const { style, text } of spellings) {
-    it(`knows where everything stands: ${style}`, () => {
+    it(`gives every value its position: ${style}`, () => {
       const { root, problems } = parseToml(scalarOf(text));
       assert.deepEqual(problems, []);
       const plain = flat(text, root).map((line) =>
@@ -145,7 +145,7 @@ describe('TOML inside YAML', () => {
     ['a = [\n"x",\n?,\n]\nb = 2', '?,', ['a', 'b']],
   ];
   for (const [lines, faulty, read] of misleading) {
-    it(`blames ${JSON.stringify(faulty)} and no line below`, () => {
+    it(`reports ${JSON.stringify(faulty)} and no line below it`, () => {
       const text = `config: |\n${lines.replaceAll(/^/gm, '  ')}\n`;
       const { root, problems } = parseToml(scalarOf(text));
       assert.deepEqual(

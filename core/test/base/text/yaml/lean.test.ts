@@ -75,7 +75,7 @@ describe('text/lean', () => {
   }
 
   for (const text of unusual) {
-    it(`gives up ${JSON.stringify(text)}`, () => assert.equal(lean(text), undefined));
+    it(`gives up on ${JSON.stringify(text)}`, () => assert.equal(lean(text), undefined));
   }
 
   it('agrees with the full parser on every text that it accepts', () => {

@@ -186,7 +186,7 @@ describe('rounds of the hot-region scheduler', () => {
   const hotRegions = fc.array(fc.tuple(places, rate), { minLength: 1, maxLength: 8 });
 
   for (const resource of ['write-peer', 'write-leader'] as const) {
-    it(`come to an end for ${resource}, with one move after the other`, () => {
+    it(`terminate for ${resource}, with one move at a time`, () => {
       fc.assert(
         fc.property(hotRegions, fc.nat(), (drawn, seed) => {
           const rates = drawn.map(([, each]) => each);

@@ -12,7 +12,7 @@ function peersOf(cluster: SmallCluster, seed: number): readonly number[] {
   return settled.view.stores.map(({ regionCount }) => (100 * regionCount) / regions);
 }
 
-describe('a play of PD until nothing moves', () => {
+describe('a simulation of PD until nothing moves', () => {
   for (const cluster of smallClusters) {
     it(`${cluster.name}: the stores hold what the settings lead to`, () => {
       const found = peersOf(cluster, 1);

@@ -79,14 +79,14 @@ describe('a sample of what a cluster settles to', () => {
       });
     });
 
-    it(`${cluster.name}: pairs of stores hold what PD, played decision for decision, gives them`, () => {
+    it(`${cluster.name}: pairs of stores hold the same share as in a full simulation of PD`, () => {
       const plays = [1, 2].map((seed) => played(cluster, 120, seed));
       assertSamePairs(cluster, plays, sampled(cluster));
     });
   }
 
   for (const cluster of variedClusters) {
-    it(`${cluster.name}: stores, leaders and pairs are as PD, played decision for decision, leaves them`, () => {
+    it(`${cluster.name}: stores, leaders and pairs match a full simulation of PD`, () => {
       const count = 100;
       const plays = [1, 2].map((seed) => played(cluster, count, seed));
       const sample = sampled(cluster);

@@ -141,7 +141,7 @@ describe('a snapshot', () => {
   }
 
   for (const asyncStorageWrites of [false, true]) {
-    it(`brings a follower up that missed too much${asyncStorageWrites ? ', with asynchronous storage' : ''}`, () => {
+    it(`catches up a follower that is too far behind${asyncStorageWrites ? ', with asynchronous storage' : ''}`, () => {
       const group = behind({ asyncStorageWrites });
       group.isolated.clear();
       group.tick(1, 2);

@@ -197,7 +197,7 @@ describe('the transfer of leadership', () => {
   });
 });
 
-describe('what raft-rs has for elections', () => {
+describe('the extensions of raft-rs for elections', () => {
   it('a candidate of lower priority gets a vote only if its log is longer', () => {
     const group = groupOf(3, { priority: 1 });
     const low = group.node(1);

@@ -7,7 +7,7 @@ import {
   type Survivor,
 } from '#core/engines/raft/tikv/unsafe-recovery';
 
-describe('a leader by force', () => {
+describe('a forced leader', () => {
   const rows: readonly (readonly [string, Partial<RaftstoreSettings>, boolean, number])[] = [
     ['gathers votes for nine ticks', { hibernateRegions: false }, false, 9000],
     ['waits for the leader that it remembers in its sleep', {}, false, 28_000],

@@ -11,7 +11,7 @@ describe('what the readers of dumps report', () => {
   });
 
   for (const { code, severity, example } of pagesOf(dumpDescribed)) {
-    it(`${code}: the bad example has it, the good one nothing`, () => {
+    it(`${code}: only the wrong example has the finding`, () => {
       const findings = (text: string) => {
         const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
         return (byFile.get(example.path) ?? []).map((found) => [found.code, found.severity]);

@@ -133,7 +133,7 @@ function besides(path: string): Record<string, string> {
 
 const known = new Map<string, ReturnType<typeof answers>>();
 
-describe('every key of a plan either changes an answer or is told to change none', () => {
+describe('every key of a plan changes an answer, or is reported as having no effect', () => {
   for (const [at, { path, example }] of planKeys.entries()) {
     if (example === undefined || (!isExhaustive && at % 3 !== 0)) continue;
     it(path, () => {

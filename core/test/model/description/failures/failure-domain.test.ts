@@ -42,7 +42,7 @@ const rows: readonly { readonly fail: string; readonly ids?: string; readonly pr
   { fail: 'z9', problem: /“z9” is not a kind/ },
 ];
 
-describe('a label that PD was not told of', () => {
+describe('a label that is not in location-labels', () => {
   it('is still a failure domain', () => {
     const untold = describedBy(
       text.replace(/server_configs:\n.*\n.*\n/, '').replaceAll('topology.kubernetes.io/zone', 'zone'),
