@@ -1,49 +1,49 @@
 import { type RandomStream, randomStream } from '../../base/random';
 import { evenStreams } from './even-streams';
 
-/** What one play gave. */
+/** The result of simulating one Region. */
 export interface Trial {
-  /** Infinite where the Region never serves again. */
+  /** The time until the Region serves again. Infinite if it never does. */
   readonly ms: number;
-  /** What it took: clocks that ticked, messages that arrived. */
+  /** The cost of the trial: the number of ticks and delivered messages. */
   readonly events: number;
 }
 
-/** Times in milliseconds, of which each is as likely. */
+/** A distribution of times in milliseconds, as equally likely samples. */
 export interface ElectionTimes {
-  /** From the shortest to the longest. */
+  /** The samples in ascending order. */
   readonly samples: readonly number[];
-  /** The time that this share of all, in `[0, 1)`, is below; an even random number draws one. */
+  /** Returns the quantile `unit`, in `[0, 1)`. Pass a uniform random number to draw a sample. */
   at(unit: number): number;
 }
 
-/** A kind of Region: its share of all, from 0 to 1, and how one is played. */
+/** A kind of Region: its share of all Regions, from 0 to 1, and a function that simulates one of them. */
 export interface Kind {
   readonly share: number;
   readonly run: (random: RandomStream) => Trial;
 }
 
-/** A distribution belongs to the settings. The seed of a simulation only draws from it. */
+/** The seed is fixed, so a distribution depends only on the settings. A simulation's own seed only draws from it. */
 const seed = 1;
 const maxTrials = 200;
 const minTrials = 8;
-/** Of a kind, so that long timeouts, which are many ticks, do not cost more than short ones. */
+/** The event budget for each kind of Region. Without it, long timeouts (many ticks) would cost more than short ones. */
 const mostEvents = 30_000;
 
-/** Plays Regions of each kind; fewer where one takes many events. */
+/** Simulates Regions of each kind and returns their times. Runs fewer trials if each takes many events. */
 export function distributionOf(kinds: readonly Kind[]): ElectionTimes {
   const samples = kinds.flatMap(({ share, run: play }, at) => {
     const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
     const affordable = Math.max(minTrials, Math.min(maxTrials, mostEvents / Math.max(events, 1)));
     const plays = Math.ceil(affordable * share);
-    // What keeps one from ever serving again, no quorum or no clock, keeps all.
+    // If one trial never serves again (no quorum, or no ticks), no other trial does either.
     if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: plays }, () => ms);
     return evenStreams(seed, `kind ${at}`, plays).map((random) => play(random).ms);
   });
   return timesOf(samples.sort((one, other) => one - other));
 }
 
-/** The distribution of these times, which are in ascending order. */
+/** Returns the distribution of `samples`, which must be in ascending order. */
 export function timesOf(samples: readonly number[]): ElectionTimes {
   const last = samples.length - 1;
   return {
@@ -52,7 +52,7 @@ export function timesOf(samples: readonly number[]): ElectionTimes {
   };
 }
 
-/** The times of two kinds of Regions, of which there are equally many. */
+/** Returns a mix of two distributions with equal weights. */
 export function evenMix(one: ElectionTimes, other: ElectionTimes): ElectionTimes {
   const length = Math.max(one.samples.length, other.samples.length);
   const units = Array.from({ length }, (_, at) => (at + 0.5) / length);

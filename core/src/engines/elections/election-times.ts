@@ -1,4 +1,4 @@
-/** How long Regions are without a leader: from a table for default settings, else from the Raft engine. */
+/** Finds how long Regions have no leader: from a table for default settings, otherwise by running the Raft engine. */
 
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
 import { comebackTimes } from './comeback';
@@ -9,13 +9,13 @@ import type { ElectionQuestion, Question } from './questions';
 
 const defaults = raftstoreDefaults('');
 
-/** Settings that no election depends on. `lossKey` has the store's heartbeat where it matters. */
+/** Matches the settings that do not affect elections. `lossKey` adds the store heartbeat if it matters. */
 const unrelated = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
 
 const known = new Map<string, ElectionTimes>();
 const knownMost = 64;
 
-/** The times in ms until Regions serve again, after a loss or after the return of stores. */
+/** Returns the times in ms until Regions serve again after stores fail or return. Caches the results. */
 export function electionTimes(question: Question): ElectionTimes {
   const key = keyOf(question);
   const before = known.get(key);
@@ -28,7 +28,7 @@ export function electionTimes(question: Question): ElectionTimes {
   return times;
 }
 
-/** Questions with equal keys have equal answers. A key names only the settings that differ from the defaults. */
+/** Returns the cache key of a question. The key names only the settings that differ from the defaults. */
 export function keyOf(question: Question): string {
   const { settings, voters, survivors } = question;
   const event =
@@ -46,7 +46,7 @@ function lossKey({ how, hang, settings }: ElectionQuestion): string {
   return `${how}, asked at ${hang.requestMs}, slow at ${hang.slowMs}, heard within ${settings.storeHeartbeatMs}`;
 }
 
-/** Runs Raft groups for a question. */
+/** Answers a question by simulating Raft groups, without the table or the cache. */
 export function simulateElections(question: Question): ElectionTimes {
   return 'how' in question ? failoverTimes(question) : comebackTimes(question);
 }

@@ -1,12 +1,12 @@
 import { type RandomStream, randomStream } from '../../base/random';
 
-/** Draws beyond these say little about how a play ends. */
+/** The number of draws in each trial that are stratified. Later draws have little effect on the result. */
 const evenDraws = 48;
 
 /**
- * One stream a play, which together leave nothing to luck that need not be: the first draws of all plays, the second
- * and so on fall evenly over their range, in an order of their own (a Latin hypercube). A few plays then tell what
- * several times as many would that draw freely.
+ * Returns one random stream for each trial, stratified as a Latin hypercube: the n-th draws of all streams cover
+ * their range evenly, in an order that is shuffled for each n. A few trials are then as accurate as several times as
+ * many independent ones.
  */
 export function evenStreams(seed: number, actor: string, plays: number): readonly RandomStream[] {
   const random = randomStream(seed, actor);

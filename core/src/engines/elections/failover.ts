@@ -5,13 +5,13 @@ import { type ElectionQuestion, noticedMs } from './questions';
 import { RegionGroup } from './region-group';
 
 /**
- * How long Regions are without a leader, from the loss of its store until another serves, in milliseconds: two hundred
- * of them, played message by message. Infinite where the survivors are no quorum. Against a hundred times as many, the
- * time of half of them is off by 0.2 s, that of nine tenths by 0.5 s, that of 99 in a hundred by 1 s.
+ * Returns the times in ms from the loss of a leader's store until a new leader serves. Simulates up to 200 Regions,
+ * message by message. The times are infinite if the survivors are not a quorum. Compared with 100 times as many
+ * trials, the error is 0.2 s at the median, 0.5 s at the 90th percentile and 1 s at the 99th.
  */
 export function failoverTimes(question: ElectionQuestion): ElectionTimes {
   const { hang, quietShare = 0.5 } = question;
-  // A hang takes two questions, for Regions with requests and without. Together they cost as much as another.
+  // A hang needs two questions, for Regions with and without requests, so each gets half of the trials.
   const part = hang === undefined ? 1 : 0.5;
   return distributionOf([
     {
@@ -22,13 +22,13 @@ export function failoverTimes(question: ElectionQuestion): ElectionTimes {
   ]);
 }
 
-/** One Region that loses its leader's store, and perhaps others. */
+/** One Region that loses its leader's store, and possibly other stores. */
 export interface Failover extends ElectionQuestion {
-  /** A client writes to it with every tick. Else nobody asks for it, and it hibernates where the settings let it. */
+  /** True if a client writes to the Region on every tick. Otherwise it is idle, and hibernates if the settings allow. */
   readonly written: boolean;
 }
 
-/** Plays one Region by real Raft nodes as TiKV drives them: how long after the loss a new leader can serve. */
+/** Simulates one Region with Raft nodes driven as in TiKV, and returns the time until a new leader can serve. */
 export function simulateFailover(failover: Failover, random: RandomStream): Trial {
   const { voters, survivors, settings, how, hang } = failover;
   if (survivors < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
@@ -38,14 +38,14 @@ export function simulateFailover(failover: Failover, random: RandomStream): Tria
   for (let id = voters - survivors + 1; id <= voters; id++) {
     group.noticeLoss(id, 1, to > from ? from + random.below(to - from) : from);
     if (hang === undefined) continue;
-    // PD's order comes with the answer to the store's next heartbeat.
+    // PD sends the order to wake up in its reply to the store's next heartbeat.
     group.awaken(id, hang.slowMs + random.below(settings.storeHeartbeatMs));
     if (failover.written) group.ask(id, hang.requestMs);
   }
   return { ms: group.untilServed(), events: group.events };
 }
 
-/** The loss comes at no particular moment of the group's clocks. */
+/** Fails the stores at a random point in the cycle of the group's timers. */
 function loseStores(group: RegionGroup, failover: Failover, random: RandomStream): void {
   const { voters, survivors, settings, written, how } = failover;
   const { electionTicks, heartbeatTicks, baseTickMs, staleCheckMs, hibernateRegions } = settings;
@@ -65,11 +65,11 @@ function loseStores(group: RegionGroup, failover: Failover, random: RandomStream
     group.pass(heartbeatMs + random.below(heartbeatMs));
     lose();
   } else if (Number.isFinite(noticedMs[how][1])) {
-    // A leader that sleeps says nothing: its followers fall asleep alike where it is gone, and that costs a third.
+    // A hibernating leader sends nothing, so its followers hibernate the same way without it, at a third of the cost.
     lose();
     group.fallAsleep(2 * electionTicks * baseTickMs);
   } else {
-    // Only checks for stale peers wake the group, and by its own a sleeping leader tells the others that it is there.
+    // Only stale-peer checks wake this group. A hibernating leader's own check shows the followers that it is alive.
     group.fallAsleep(10 * electionTicks * baseTickMs);
     group.pass(staleCheckMs + random.below(staleCheckMs));
     lose();

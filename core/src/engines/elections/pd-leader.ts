@@ -1,4 +1,4 @@
-/** How long nobody hands out timestamps after PD's leader is lost: etcd elects, and the old leader's lease runs out. */
+/** Estimates how long PD issues no timestamps after its leader fails: an etcd election, then the old lease's expiry. */
 
 import { majority } from '../../base/facts/majority';
 import type { Interval } from '../../base/units/quantity';
@@ -13,14 +13,14 @@ export interface PdTimers {
   readonly leaseMs: number;
 }
 
-/** PD's members as a Raft group that never sleeps, with a bare majority left. */
+/** Returns the election of PD's members as a Raft group that never hibernates and has a bare majority left. */
 export function pdElection({ tickMs, electionMs }: PdTimers, members: number): ElectionQuestion {
   const voters = Math.max(3, members);
-  // Finer ticks would cost more to play, and change nothing.
+  // Finer ticks would take longer to simulate and give the same result.
   const electionTicks = Math.min(20, Math.max(5, Math.round(electionMs / tickMs)));
   const settings = {
     ...raftstoreDefaults(''),
-    // A tick must outlast a round trip, or nobody is ever elected.
+    // A tick must be longer than a round trip, or no election ever succeeds.
     baseTickMs: Math.max(10, electionMs / electionTicks),
     electionTicks,
     heartbeatTicks: 1,
@@ -29,14 +29,14 @@ export function pdElection({ tickMs, electionMs }: PdTimers, members: number): E
   return { settings, voters, survivors: majority(voters), how: 'crash', quietShare: 0 };
 }
 
-/** etcd looks for expired leases so often. Source: etcd-io/etcd server/lease/lessor.go, runLoop. */
+/** The interval at which etcd looks for expired leases. Source: etcd-io/etcd server/lease/lessor.go, runLoop. */
 const expiryCheckMs = 500;
 
 /**
- * In ms, until another member is PD's leader. The lost one led etcd too, so etcd elects first. Its new leader renews
- * every lease, and adds one election timeout. etcd grants no lease below one and a half election timeouts, in whole
- * seconds: 5 s by default, whatever PD's `lease` asks for. Source: tikv/pd server/server.go, leaderLoop; etcd-io/etcd
- * server/etcdserver/server.go, minTTL and lessor.Promote.
+ * Returns the time in ms until another member is PD's leader. The failed member also led etcd, so etcd elects first.
+ * The new etcd leader renews every lease and adds one election timeout. etcd's minimum lease is 1.5 election
+ * timeouts, rounded up to seconds: 5 s by default, even if PD's `lease` is shorter. Source: tikv/pd server/server.go,
+ * leaderLoop; etcd-io/etcd server/etcdserver/server.go, minTTL and lessor.Promote.
  */
 export function pdLeaderless(timers: PdTimers, members: number): Interval {
   const { tickMs, electionMs, leaseMs } = timers;

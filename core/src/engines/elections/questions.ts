@@ -1,56 +1,56 @@
-/** What can be asked about elections. */
+/** Defines the inputs of the election engine. A "question" describes one failure or return of stores. */
 
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { HangTimers } from './hang';
 
 /**
- * How stores are lost:
- * - `crash`: the processes end and their connections break at once.
- * - `silence`: hosts lose the network: only unanswered pings tell.
- * - `power`: the same, and the stores lose what they have not synced.
- * - `pause`: the processes stand still and answer no pings. To the others that is `silence`.
- * - `hang`: the raftstore is stuck, and the connections answer pings. Requests and PD wake the Regions.
- * - `deaf`: the stores still send and hear nothing: a leader keeps its followers quiet until it steps down.
+ * How stores fail:
+ * - `crash`: the processes exit, and their connections break at once.
+ * - `silence`: the hosts lose the network. Other stores notice only through unanswered pings.
+ * - `power`: like `silence`, and the stores also lose unsynced writes.
+ * - `pause`: the processes freeze and answer no pings. To other stores this looks like `silence`.
+ * - `hang`: the raftstore is stuck, but the connections answer pings. Requests and PD wake the Regions.
+ * - `deaf`: the stores send but receive nothing. A leader's heartbeats prevent elections until it steps down.
  */
 export type Loss = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
 
-/** Regions lose the store of their leader. */
+/** A failure in which Regions lose the store of their leader. */
 export interface ElectionQuestion {
   readonly settings: RaftstoreSettings;
   readonly voters: number;
-  /** How many voters keep running; other stores than the leader's may be lost with it. */
+  /** The number of voters that keep running. Other stores may fail together with the leader's. */
   readonly survivors: number;
   readonly how: Loss;
-  /** For a `hang`. Without it only the checks for stale peers wake a Region. */
+  /** The timers of a `hang`. If undefined, only stale-peer checks wake a Region. */
   readonly hang?: HangTimers | undefined;
   /**
-   * The share of Regions, from 0 to 1, that nobody reads or writes when it happens: they hibernate where the settings
-   * let them. No file tells it; half is assumed.
+   * The share of Regions, from 0 to 1, that are idle at the failure and hibernate if the settings allow. No file
+   * states it, so the default is one half.
    */
   readonly quietShare?: number;
-  /** One way between two stores. */
+  /** The one-way latency between two stores. */
   readonly latencyMs?: number;
 }
 
-/** Regions without a quorum get stores back. */
+/** A restart of stores whose Regions have no quorum. */
 export interface ReturnQuestion {
   readonly settings: RaftstoreSettings;
   readonly voters: number;
-  /** How many voters kept running. */
+  /** The number of voters that kept running. */
   readonly survivors: number;
-  /** How many come back, one after another within one tick; 1 is assumed. */
+  /** The number of stores that restart, one after another within one tick. The default is 1. */
   readonly returning?: number;
-  /** The stores lose power, and what they have not synced. */
+  /** True if the stores lost power, and with it their unsynced writes. */
   readonly isPowerCut?: boolean;
 }
 
 export type Question = ElectionQuestion | ReturnQuestion;
 
 /**
- * When the others see that their connection is broken, in milliseconds from the first on and before the second. Of a
- * process that ended they hear at once, but a store tells its Regions one after another: half a second is assumed. A
- * silent host is pinged within 10 s, and has 3 s to answer. Source: tikv/tikv src/server/config.rs,
- * `grpc-keepalive-time` and `grpc-keepalive-timeout`.
+ * The interval `[from, to)` in ms in which other stores notice the broken connection. They notice a process exit at
+ * once, but a store notifies its Regions one by one, which is assumed to take half a second. A silent host is pinged
+ * within 10 s, and has 3 s to answer. Source: tikv/tikv src/server/config.rs, `grpc-keepalive-time` and
+ * `grpc-keepalive-timeout`.
  */
 export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],

@@ -11,32 +11,32 @@ import { type Extra, TikvPeer } from '../raft/tikv/peer';
 import { coreSettings, type RaftstoreSettings } from '../raft/tikv/settings';
 import { TimeQueue } from './time-queue';
 
-/** Messages in a row: enough for an election where nobody is in the way, and for a write. */
+/** The number of consecutive message hops that is enough for an uncontested election, or for a write. */
 const roundHops = 10;
 
-/** Groups that elect a leader stay far below, but where ticks are shorter than messages are under way. */
+/** The event limit of a group. A group that elects a leader stays far below it, unless a tick is shorter than a message. */
 const maxEvents = 20_000;
 
-/** A store's peer while its process runs. */
+/** The peer on a store whose process is running. */
 interface Seat {
   readonly id: number;
   readonly storage: MemoryStorage;
   readonly peer: TikvPeer;
   readonly tickMs: number;
-  /** Its next base tick is on its way. */
+  /** True if the peer's next base tick is scheduled. */
   clocked: boolean;
 }
 
 /**
- * One Region, played message by message on stores that fail and come back: real Raft nodes as TiKV drives them. Disks
- * cost nothing and messages take `latencyMs`. A peer that is woken ticks one interval later, and an interval of 0 is
- * no tick. The next interval begins when a tick was handled, so that ticks come up to a hundredth later than set: that
- * is assumed. Without it a peer would tick with the one that woke it ever after, and they would split the vote too
- * often. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, schedule_tick, and peer.rs, Peer::new.
+ * Simulates one Region, message by message, on stores that fail and restart. The Raft nodes are driven as in TiKV.
+ * Disk writes take no time, and messages take `latencyMs`. A peer that wakes up ticks one interval later; an interval
+ * of 0 disables ticks. An interval starts after the previous tick is handled, so ticks are assumed to be up to 1 %
+ * late. Without that drift a peer would tick in step with the peer that woke it, and votes would split too often.
+ * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, schedule_tick, and peer.rs, Peer::new.
  */
 export class RegionGroup {
   private nowMs = 0;
-  /** What playing it has cost so far: clocks that ticked, messages that arrived. */
+  /** The cost of the simulation so far: the number of ticks and delivered messages. */
   events = 0;
   private readonly queue = new TimeQueue();
   private readonly tasks = new Map<number, () => void>();
@@ -44,17 +44,17 @@ export class RegionGroup {
   private readonly seats = new Map<number, Seat>();
   private readonly storages = new Map<number, MemoryStorage>();
   private readonly deaf = new Set<number>();
-  /** Stores whose power goes before their next sync. */
+  /** The stores that lose power before their next sync. */
   private readonly failing = new Set<number>();
-  /** The last entry that a leader has committed, and so may have confirmed. */
+  /** The last entry that a leader has committed, and so may have confirmed to a client. */
   private confirmed = { index: 0, term: 0 };
-  /** Who led in each term. */
+  /** The leader's id in each term. */
   private readonly leaders = new Map<number, number>();
   private readonly core: Settings;
 
   /**
-   * Stores 1 to `voters` have run for long, each with a clock of its own. The first leads, has written just now, and
-   * all take it for granted.
+   * Creates a group on stores 1 to `voters` that have run for a long time, each with its own clock. Store 1 is the
+   * established leader and has just committed a write.
    */
   constructor(
     private readonly voters: number,
@@ -77,21 +77,21 @@ export class RegionGroup {
     this.pass(roundHops * latencyMs);
   }
 
-  /** The store's process starts again with what is on its disk. Who is alone in its group does not wait to lead it. */
+  /** Restarts a store from the state on its disk. The only voter of a group campaigns at once. */
   restart(id: number): void {
     const { baseTickMs, staleCheckMs } = this.settings;
     const seat = this.seat(id, this.nowMs, baseTickMs, staleCheckMs);
     if (seat !== undefined && this.voters === 1) this.act(seat, () => campaign(seat.peer.node));
   }
 
-  /** The store is gone at once; what is under way to it is lost. */
+  /** Stops a store at once. Messages in flight to it are lost. */
   stop(id: number): void {
     this.seats.delete(id);
   }
 
   /**
-   * The stores lose power in the middle of a write, and with it what they have not synced. A leader sends entries before
-   * it syncs them, so its followers may have more than its own disk. Source: Ongaro's thesis, section 10.2.1.
+   * Cuts the power of stores in the middle of a write, so they lose unsynced entries. A leader sends entries before
+   * it syncs them, so its followers may have more entries than its own disk. Source: Ongaro's thesis, section 10.2.1.
    */
   cutPower(ids: readonly number[]): void {
     this.write();
@@ -103,36 +103,36 @@ export class RegionGroup {
     this.failing.clear();
   }
 
-  /** The index of the last entry on a store's disk. */
+  /** Returns the index of the last entry on a store's disk. */
   syncedIndex(id: number): number {
     return this.storages.get(id)?.lastIndex ?? 0;
   }
 
-  /** From now on nothing reaches the store; what it sends still arrives. */
+  /** Drops all further messages to a store. Messages from it still arrive. */
   deafen(id: number): void {
     this.deaf.add(id);
   }
 
-  /** After `delayMs` a store sees that its connection to another is broken; never where that is infinite. */
+  /** Makes store `id` notice its broken connection to store `lost` after `delayMs`, or never if that is infinite. */
   noticeLoss(id: number, lost: number, delayMs: number): void {
     const seat = this.seats.get(id);
     if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.unreachable(lost));
   }
 
-  /** After `delayMs` a client asks this store, because the leader does not answer. */
+  /** Sends a client request to a store after `delayMs`, as a client does if the leader does not answer. */
   ask(id: number, delayMs: number): void {
     const seat = this.seats.get(id);
     if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.request());
   }
 
-  /** After `delayMs` PD has this store wake its peer, because another store is slow. */
+  /** Wakes a store's peer after `delayMs`, as PD does if another store is slow. */
   awaken(id: number, delayMs: number): void {
     const seat = this.seats.get(id);
     if (seat !== undefined)
       this.later(delayMs, seat, () => seat.peer.receiveExtra({ kind: 'awaken', from: id, to: id }));
   }
 
-  /** A client writes to whoever leads. */
+  /** Proposes a client write on every peer that considers itself the leader. */
   write(): void {
     for (const seat of this.seats.values()) {
       const { peer } = seat;
@@ -144,26 +144,26 @@ export class RegionGroup {
     }
   }
 
-  /** Plays for that long. */
+  /** Advances the simulation by `forMs`. */
   pass(forMs: number): void {
     this.run(this.nowMs + forMs, () => false);
   }
 
-  /** Plays until the clocks of all peers stand still, or for that long. */
+  /** Advances the simulation until all peers have stopped ticking, but by at most `withinMs`. */
   fallAsleep(withinMs: number): void {
     this.run(this.nowMs + withinMs, () => this.sleeps);
   }
 
-  /** Plays until a leader serves; how many milliseconds that takes, infinite where it never does. */
+  /** Advances the simulation until a leader serves. Returns the elapsed ms, or infinity if no leader ever serves. */
   untilServed(): number {
     const fromMs = this.nowMs;
-    // Without a clock nobody ever campaigns.
+    // Without ticks, no peer ever campaigns.
     const endMs = this.settings.baseTickMs > 0 ? Number.POSITIVE_INFINITY : this.nowMs;
     const served = this.serves || this.run(endMs, () => this.serves);
     return served ? Math.round(this.nowMs - fromMs) : Number.POSITIVE_INFINITY;
   }
 
-  /** A leader has committed an entry of its term. */
+  /** True if a reachable leader has committed an entry of its own term. */
   private get serves(): boolean {
     for (const { id, peer } of this.seats.values()) {
       const { log, term } = peer.node;
@@ -177,7 +177,7 @@ export class RegionGroup {
     return true;
   }
 
-  /** Says whether it was done, by then and before it cost too much. */
+  /** Runs events until `done`. Returns false if it reaches `endMs` or the event limit first. */
   private run(endMs: number, done: () => boolean): boolean {
     while (this.queue.nextTime <= endMs) {
       if (++this.events > maxEvents) return false;
@@ -208,7 +208,7 @@ export class RegionGroup {
     if (!Number.isFinite(delayMs)) return;
     const at = ++this.scheduled;
     this.tasks.set(at, () => {
-      // Not what its store's process of before was to do.
+      // Drop tasks that were scheduled before the store stopped or restarted.
       if (this.seats.get(seat.id) === seat) this.act(seat, task);
     });
     this.queue.push(this.nowMs + delayMs, at);
@@ -232,7 +232,7 @@ export class RegionGroup {
     });
   }
 
-  /** Does it, then writes, sends and applies what the peer wants done. */
+  /** Runs `task`, then persists, sends and applies the output of the peer. */
   private act(seat: Seat, task: () => void): void {
     task();
     const { peer, storage } = seat;
@@ -258,7 +258,7 @@ export class RegionGroup {
     if (peer.ticking) this.wind(seat, seat.tickMs);
   }
 
-  /** Raft's safety, checked on every leader. */
+  /** Throws if a leader violates Raft's safety: one leader per term, and no loss of a confirmed write. */
   private checkLeader({ id, peer }: Seat): void {
     const { log, term } = peer.node;
     const { confirmed } = this;

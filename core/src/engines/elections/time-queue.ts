@@ -1,4 +1,4 @@
-/** What happens next: a binary heap of (time, subject), earliest first, the smaller subject first among equals. */
+/** A binary heap of (time, subject) pairs. The earliest time comes first, and the smaller subject breaks ties. */
 export class TimeQueue {
   private readonly times: number[] = [];
   private readonly subjects: number[] = [];
@@ -22,7 +22,7 @@ export class TimeQueue {
     }
   }
 
-  /** The subject of the earliest entry, which is removed; -1 when there is none. */
+  /** Removes the earliest entry and returns its subject, or -1 if the queue is empty. */
   pop(): number {
     const subject = this.subjects[0] ?? -1;
     const last = this.times.length - 1;
