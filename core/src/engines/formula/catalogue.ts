@@ -1,4 +1,4 @@
-/** Every formula of the sizing, by profile. */
+/** Collects all sizing formulas by profile. */
 
 import { backupInputs, backups } from './catalogue/backups';
 import { companions } from './catalogue/companions';
@@ -19,7 +19,10 @@ import { tiflash, tiflashInputs } from './catalogue/tiflash';
 import { traffic, trafficInputs } from './catalogue/traffic';
 import type { Formula, Input } from './formula';
 
-/** The factors of TiDB's capacity-planning text, or what the engines are known to do. */
+/**
+ * A set of formulas: `textbook` uses the factors of TiDB's capacity-planning text; `physical` models the storage
+ * engines.
+ */
 export type Profile = 'textbook' | 'physical';
 
 export const profiles: readonly Profile[] = ['textbook', 'physical'];
@@ -69,7 +72,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
   ].map((input) => [input.name, input] as const),
 ]);
 
-/** The names that a plan may override, those of both profiles. */
+/** Returns the names of the formulas that a plan may override, in both profiles. */
 export function formulaNames(): readonly string[] {
   return [...new Set(profiles.flatMap((profile) => formulasOf[profile].map(({ name }) => name)))];
 }

@@ -1,4 +1,4 @@
-/** What a user may write over a formula, judged before anything is computed with it. */
+/** Validates a user's override of a formula before it is evaluated. */
 import { nearestWords } from '../../base/collections/nearest-words';
 import { type Exponents, sameExponents } from '../../base/units/dimension';
 import { dimensionOf, unitText } from './dimensions';
@@ -6,7 +6,7 @@ import { type Expression, namesIn, type ReadExpression, readExpression } from '.
 import { type Formula, type Input, unitOf } from './formula';
 import { type FormulaProblem, messages, problem } from './problem';
 
-/** Names with what they measure. */
+/** Returns the dimension of each formula and input, by name. */
 export function scopeOf(
   formulas: readonly Formula[],
   inputs: Iterable<Input>,
@@ -18,8 +18,8 @@ export function scopeOf(
 }
 
 /**
- * Whether `text` may stand for the formula `name`: readable, only known names, alike added to alike, and the
- * formula's own dimension. A plain number passes for any dimension that a plain number can measure only.
+ * Checks that `text` can replace the formula `name`. It must parse, use only known names, add only equal dimensions,
+ * and have the dimension of that formula. A number without a unit is valid only for a dimensionless formula.
  */
 export function checkExpression(
   text: string,
@@ -56,7 +56,7 @@ function firstUnknown(
     : problem(at, messages.unknownNameNear, { name, near });
 }
 
-/** The names of a circle through `name`, in order; nothing where there is none. */
+/** Returns the names in a dependency cycle through `name`, in order, or undefined if there is no cycle. */
 export function findCycle(
   name: string,
   expressions: ReadonlyMap<string, readonly string[]>,

@@ -1,9 +1,9 @@
-/** Arithmetic on all samples of a value at once. These are the only functions that mathjs can call. */
+/** Computes on all samples of a value (a "column") at once. These are the only functions that mathjs can call. */
 
-/** One number where a value is certain, else one for each sample. NaN stands for "not known". */
+/** One number if the value is certain, otherwise one number for each sample. NaN means unknown. */
 export type Column = number | Float64Array;
 
-/** The value in one sample. */
+/** Returns the value of a column in one sample. */
 export function sampleOf(column: Column, index: number): number {
   return typeof column === 'number' ? column : (column[index] ?? Number.NaN);
 }
@@ -30,7 +30,7 @@ function calculate(sign: Sign, a: number, b: number): number {
   return sign === '+' ? a + b : a - b;
 }
 
-/** Not `binary`: a callback for each sample costs several times more than the arithmetic. */
+/** Returns an arithmetic operator. It avoids `binary`, because a callback per sample costs several times the arithmetic. */
 function arithmetic(sign: Sign): (a: Column, b: Column) => Column {
   return (a, b) => {
     const samples = typeof a === 'number' ? b : a;
@@ -53,7 +53,7 @@ function chosen<T>(test: number, yes: T, no: T): T | number {
   return test === 1 ? yes : no;
 }
 
-/** A rounding error in 3 must not order a fourth store. */
+/** The relative tolerance of `ceil` and `floor`, so that 3 plus a rounding error does not become 4 stores. */
 const noise = 1e-12;
 
 /** The functions that a formula may call. */

@@ -1,4 +1,4 @@
-/** How a figure came about: a tree of plain data, for hovers, reports and the JSON of `size`. */
+/** Defines and prints derivations: trees that show how a figure was computed, for hovers, reports and the JSON of `size`. */
 
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -10,14 +10,14 @@ export interface Derivation extends Interval {
   readonly name: string;
   readonly title: string;
   readonly unit: string;
-  /** As it was evaluated; empty for values that come from outside. */
+  /** The expression that was evaluated. Empty for an input that has no parts. */
   readonly expression: string;
   readonly source: string;
   readonly explanation: string;
   readonly children: readonly Derivation[];
 }
 
-/** Values in the units of formulas, for people: `2.7 TB`, `11 h`, `108 cores`, `4,968`. */
+/** Formats a value in a formula's unit: `2.7 TB`, `11 h`, `108 cores`, `4,968`. */
 export function printFigure(value: number, unit: string, family: ByteFamily = 'decimal'): string {
   switch (unit) {
     case 'B':
@@ -36,7 +36,7 @@ export function printFigure(value: number, unit: string, family: ByteFamily = 'd
   }
 }
 
-/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. An uncertain rate keeps two digits. */
+/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` for an uncertain value. An uncertain rate keeps two digits. */
 export function printFigureInterval(interval: Interval, unit: string, family?: ByteFamily): string {
   const isRough = unit.startsWith('/') && interval.low !== interval.high;
   const [low, mid, high] = [interval.low, interval.mid, interval.high].map((value) =>
@@ -48,8 +48,8 @@ export function printFigureInterval(interval: Interval, unit: string, family?: B
 const depthMost = 6;
 
 /**
- * The tree as indented lines: `storage_provisioned = data * replicas * … = 2.7 TB`. What was told once is not
- * told again below.
+ * Returns the tree as indented lines, each with a title, a value and an expression. Expands a repeated subtree only
+ * once.
  */
 export function derivationLines(derivation: Derivation, language: Language, family?: ByteFamily): string[] {
   const lines: string[] = [];
@@ -60,7 +60,7 @@ export function derivationLines(derivation: Derivation, language: Language, fami
     const given = node.source === '' ? render(message(tr('given')), language) : node.source;
     const formula = node.children.length === 0 ? signs.remark(given) : ` = ${node.expression}`;
     lines.push('  '.repeat(depth) + node.title + signs.colon + value + formula);
-    // Two processes on one machine have the same formulas, with values of their own.
+    // Two processes on one machine share formula names but have different values, so the key includes the value.
     const key = `${node.name} ${node.mid}`;
     if (stated.has(key) || depth >= depthMost) return;
     stated.add(key);

@@ -1,4 +1,4 @@
-/** Whether an expression adds like to like, and what it measures. */
+/** Finds the dimension of an expression, and checks that it adds and compares only equal dimensions. */
 import type { FunctionNode, MathNode } from 'mathjs/number';
 import type { Arguments, Template } from '../../base/messages/message';
 import { combine, dimensionless, type Exponents, raise, sameExponents } from '../../base/units/dimension';
@@ -7,7 +7,7 @@ import { mathjs } from './mathjs';
 import type { Operand } from './operands';
 import { type FormulaProblem, messages, problem } from './problem';
 
-/** What a name stands for; nothing where there is no such name. */
+/** Returns the dimension of a name, or undefined if the name is unknown. */
 export type Scope = (name: string) => Exponents | undefined;
 
 export type Measured =
@@ -22,7 +22,7 @@ interface Context {
 const comparisons = ['<', '<=', '>', '>=', '==', '!='];
 const exponentMax = 64;
 
-/** The dimension of an expression, known before any value is. It refuses every node of mathjs that a formula may not have. */
+/** Returns the dimension of an expression without evaluating it. Rejects every mathjs node that formulas do not allow. */
 export function dimensionOf({ tree, operands }: Expression, scope: Scope): Measured {
   return tree === undefined ? ofOperand([...operands.values()][0], scope) : ofNode(tree, { operands, scope });
 }
@@ -111,7 +111,7 @@ function allAlike(at: MathNode, parts: readonly MathNode[], operator: string, co
   return { ok: true, exponents: first ?? dimensionless };
 }
 
-/** Marks a node from its first operand to its last. */
+/** Returns a problem that spans a node from its first operand to its last. */
 function refuse(node: MathNode, { operands }: Context, template: Template, args: Arguments = {}): Measured {
   const within = node
     .filter(mathjs().isSymbolNode)
@@ -129,7 +129,7 @@ const symbols: readonly (readonly [keyof Exponents, string])[] = [
   ['seconds', 's'],
 ];
 
-/** A dimension in symbols: `B/s`, `cores`, `1` for a plain number. */
+/** Formats a dimension: `B/s`, `cores`, or `1` for a plain number. */
 export function unitText(exponents: Exponents): string {
   const power = (symbol: string, by: number) => (by === 1 ? symbol : `${symbol}^${by}`);
   const over = symbols.flatMap(([key, symbol]) =>

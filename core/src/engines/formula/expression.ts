@@ -1,4 +1,4 @@
-/** The text of a formula, read and compiled by mathjs. */
+/** Parses and compiles the text of a formula with mathjs. */
 
 import type { MathNode } from 'mathjs/number';
 import { cached } from '../../base/collections/maps';
@@ -8,15 +8,15 @@ import { mathjs } from './mathjs';
 import { type Operand, type Symbolic, withSymbols } from './operands';
 import { type FormulaProblem, messages, problem } from './problem';
 
-/** Also bounds the depth and the time of a formula: there are no loops. */
+/** The length limit of a formula. It also bounds depth and evaluation time, because formulas have no loops. */
 export const charactersMax = 500;
 
 export interface Expression {
-  /** By their symbols in the tree. */
+  /** The operands, keyed by their symbols in the tree. */
   readonly operands: ReadonlyMap<string, Operand>;
-  /** None where the expression is one operand: most constants need no mathjs. */
+  /** Undefined if the expression is a single operand, so that most constants do not need mathjs. */
   readonly tree: MathNode | undefined;
-  /** In bytes, seconds, cores and US dollars; NaN after a division by zero, or where a needed value is NaN. */
+  /** Returns the value in bytes, seconds, cores and US dollars. Returns NaN after a division by zero or a NaN operand. */
   readonly evaluate: (columnOf: (name: string) => Column) => Column;
 }
 
@@ -27,7 +27,7 @@ export type ReadExpression =
 const known = new Map<string, ReadExpression>();
 const knownMax = 2000;
 
-/** Reads a formula, or says where its syntax is wrong. `checkExpression` judges its names and dimensions. */
+/** Parses a formula, or returns its syntax error. `checkExpression` validates the names and dimensions. */
 export function readExpression(text: string): ReadExpression {
   if (known.size > knownMax) known.clear();
   return cached(known, text, read);
@@ -68,12 +68,12 @@ function read(text: string): ReadExpression {
   }
 }
 
-/** mathjs would read `2 data` as a product and `(a)(b)` as a call; in a plan they are slips. */
+/** Matches `2 data` and `(a)(b)`. mathjs would read them as a product and a call, but in a plan they are typos. */
 const unfitSyntax = /(?<=[\d)] )[a-z(]/;
 
 function compiled(tree: MathNode, operands: Expression['operands']): Expression {
   const code = bySample(tree).compile();
-  // The next sheet mostly differs in a few inputs, so most formulas get the very same samples again.
+  // Cache the last result. Consecutive sheets differ in few inputs, so most formulas receive the same columns again.
   let last: { readonly scope: ReadonlyMap<string, Column>; readonly result: Column } | undefined;
   const evaluate: Expression['evaluate'] = (columnOf) => {
     const scope = new Map<string, Column>();
@@ -95,7 +95,7 @@ function resolved(operand: Operand, columnOf: (name: string) => Column): Column 
   return 'name' in operand ? columnOf(operand.name) : operand.value;
 }
 
-/** The `? :` of mathjs takes one branch for all samples. */
+/** Replaces each `? :` with a call of `choose`, because the `? :` of mathjs takes one branch for all samples. */
 function bySample(node: MathNode): MathNode {
   const math = mathjs();
   return math.isConditionalNode(node)

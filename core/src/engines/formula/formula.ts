@@ -4,19 +4,17 @@ import { dimensionless, type Exponents } from '../../base/units/dimension';
 import type { Interval } from '../../base/units/quantity';
 import { parseUnit } from '../../base/units/unit';
 
-/**
- * What is computed, or a constant, as data. Names are written in `snake_case` and never collide with a unit.
- */
+/** The definition of a computed value or a constant. Names are in `snake_case` and never collide with a unit. */
 export interface Formula {
   readonly name: string;
   /** `B`, `B/s`, `cores`, `USD/month`, or one of the plain numbers `count`, `share`, `factor`. */
   readonly unit: string;
-  /** What it is computed from; a string keeps `0.1` what it is. */
+  /** The expression to evaluate. Constants are strings too, so that `0.1` stays exact. */
   readonly expression: string | UncertainConstant;
   readonly title: Template;
-  /** Why it is computed so. */
+  /** The reasoning behind the formula. */
   readonly explanation: Template;
-  /** Where the rule or the constant is written, as a reader can find it. */
+  /** A citation for the rule or the constant. */
   readonly source: string | Template;
 }
 
@@ -30,13 +28,13 @@ export interface UncertainConstant {
   readonly high: string;
 }
 
-/** A number or a range as the expression of a formula. */
+/** Returns a number or a range as the expression of a formula. */
 export function constant({ low, mid, high }: Interval, unit = ''): Formula['expression'] {
   const text = (number: number) => `${number} ${unit}`.trim();
   return low === high ? text(mid) : { low: text(low), mid: text(mid), high: text(high) };
 }
 
-/** A value that comes from outside: the plan, the topology. */
+/** A value that comes from the plan or the topology instead of a formula. */
 export interface Input {
   readonly name: string;
   readonly unit: string;
@@ -47,13 +45,13 @@ const plainNumbers = new Set(['count', 'share', 'factor']);
 
 export interface KnownUnit {
   readonly exponents: Exponents;
-  /** How many bytes, seconds, cores, dollars one of it is. */
+  /** The size of one unit in bytes, seconds, cores or dollars. */
   readonly factor: number;
 }
 
 const knownUnits = new Map<string, KnownUnit>();
 
-/** Returns the unit of a formula. An unknown unit is a mistake in the catalogue, which a test finds. */
+/** Parses the unit of a formula. Throws on an unknown unit, which is a mistake in the catalogue that a test finds. */
 export function unitOf(unit: string): KnownUnit {
   return cached(knownUnits, unit, () => {
     if (plainNumbers.has(unit)) return { exponents: dimensionless, factor: 1 };

@@ -1,10 +1,10 @@
-/** The parser and compiler of mathjs, with no functions but those of `columns.ts`. */
+/** Provides the parser and compiler of mathjs, with only the functions of `columns.ts`. */
 import { create, type MathJsInstance, parseDependencies } from 'mathjs/number';
 import { functions, operators } from './columns';
 
 let instance: MathJsInstance | undefined;
 
-/** Made for the first formula that needs it, so that the server starts without it. */
+/** Returns the mathjs instance. Creates it on first use, to keep the server's start fast. */
 export function mathjs(): MathJsInstance {
   if (instance === undefined) {
     instance = create({ ...parseDependencies });

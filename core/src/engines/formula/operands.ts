@@ -1,6 +1,7 @@
 /**
- * Replaces the quantities and names of a formula with symbols. `mathjs/number` knows no units, reads `1 + 20 %` as a
- * pocket calculator does, and keeps no positions; the symbols carry all three.
+ * Replaces the quantities and names of a formula with symbols before mathjs parses it. `mathjs/number` has no units,
+ * reads `1 + 20 %` as a pocket calculator does, and keeps no positions, so each symbol records its value, unit and
+ * position.
  */
 import { dimensionless, type Exponents } from '../../base/units/dimension';
 import { numberPattern, scaleExactly } from '../../base/units/exact';
@@ -13,10 +14,10 @@ export type Operand = Span &
   ({ readonly value: number; readonly exponents: Exponents } | { readonly name: string });
 
 export interface Symbolic {
-  /** What mathjs reads: `data / 2 GB` is `v0 / v1`. */
+  /** The text that mathjs parses: `data / 2 GB` becomes `v0 / v1`. */
   readonly text: string;
   readonly operands: ReadonlyMap<string, Operand>;
-  /** For each character of `text`, what it stands for in the formula as written. */
+  /** For each character of `text`, the matching span in the original formula. */
   readonly origins: readonly Span[];
 }
 
@@ -30,7 +31,7 @@ const piece = new RegExp(
 
 const one: Unit = { exponents: dimensionless, numerator: 1n, denominator: 1n };
 
-/** The formula in symbols; or the first character or function that no formula may have. */
+/** Returns the formula with symbols, or a problem at the first character or function that is not allowed. */
 export function withSymbols(written: string): Symbolic | FormulaProblem {
   const operands = new Map<string, Operand>();
   const origins: Span[] = [];

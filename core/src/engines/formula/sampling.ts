@@ -1,4 +1,4 @@
-/** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
+/** Converts ranges to seeded samples and back. A range is the 10th, 50th and 90th percentile. */
 
 import quickselect from 'quickselect';
 import { cached } from '../../base/collections/maps';
@@ -8,12 +8,12 @@ import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, sampleOf } from './columns';
 
 export interface Sampling {
-  /** One less than there are. With a multiple of ten, the percentiles fall on samples. */
+  /** The number of samples minus one. If it is a multiple of ten, the percentiles fall exactly on samples. */
   readonly samples: number;
   readonly seed: number;
   /** Names that keep their middle value, as if they had been measured. */
   readonly pinned: ReadonlySet<string>;
-  /** Names that take their high end for certain, to see what that would change. */
+  /** Names that are fixed at their high end, to measure their effect on the result. */
   readonly raised?: ReadonlySet<string>;
 }
 
@@ -28,8 +28,8 @@ interface Uncertain extends Readonly<Record<keyof Interval, Column>> {
 const tail = 0.1;
 
 /**
- * Samples of an uncertain value, independent of those of other names. Positive values spread by factors, as the errors
- * of a sizing do. Shares stay within 0..1, and whole counts stay whole.
+ * Returns samples of an uncertain value, independent of those of other names. Positive values vary multiplicatively,
+ * as sizing errors do. Shares stay within 0..1, and integer counts stay integers.
  */
 export function drawn({ name, unit, low, mid, high }: Uncertain, sampling: Sampling): Float64Array {
   const ends = [low, mid, high];
@@ -52,8 +52,8 @@ export function drawn({ name, unit, low, mid, high }: Uncertain, sampling: Sampl
 }
 
 /**
- * A Latin hypercube: evenly spaced percentiles of a triangular distribution, shuffled for each name. −1 is the 10th
- * percentile and 1 the 90th.
+ * Returns evenly spaced percentiles of a triangular distribution, shuffled for each name (a Latin hypercube). −1 is
+ * the 10th percentile and 1 is the 90th.
  */
 function deviationsOf(name: string, sampling: Sampling): Float64Array {
   return kept(name, sampling, () => {
@@ -70,7 +70,7 @@ function deviationsOf(name: string, sampling: Sampling): Float64Array {
   });
 }
 
-/** The same constants are asked for after every keystroke. */
+/** A cache of sampled columns, because the same constants are needed after every keystroke. */
 const columns = new Map<string, Float64Array>();
 const columnsMax = 300;
 
@@ -79,7 +79,7 @@ function kept(name: string, { samples, seed }: Sampling, make: () => Float64Arra
   return cached(columns, `${samples} ${seed} ${name}`, make);
 }
 
-/** The range that holds 80 % of the samples that have a value, and `mid`. */
+/** Returns the range that covers `mid` and the middle 80 % of the finite samples. */
 export function rangeOf(column: Column, mid: number): Interval {
   if (typeof column === 'number') return exactly(mid);
   const [low = mid, high = mid] = percentilesOf(column).map((value) =>
@@ -88,7 +88,7 @@ export function rangeOf(column: Column, mid: number): Interval {
   return { low: Math.min(mid, low), mid, high: Math.max(mid, high) };
 }
 
-/** The 10th and the 90th, of the samples that have a value. */
+/** Returns the 10th and the 90th percentile of the finite samples. */
 const percentilesOf = remembered((column: Float64Array): number[] => {
   const known: number[] = [];
   for (let i = 0; i < column.length; i++) {

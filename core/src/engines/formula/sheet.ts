@@ -1,4 +1,4 @@
-/** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
+/** Implements the sheet: a set of formulas and inputs that, like a spreadsheet, evaluates each name once and explains it. */
 
 import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
@@ -10,18 +10,18 @@ import { namesIn, readExpression } from './expression';
 import { type Formula, type Input, type UncertainConstant, unitOf } from './formula';
 import { drawn, rangeOf, type Sampling, usualSampling } from './sampling';
 
-/** A value from outside, in the unit of its `Input`. */
+/** The value of an input, in the unit of its `Input`. */
 export interface GivenValue {
   readonly value: Interval;
-  /** Where it was said: the plan, the topology, an assumption. */
+  /** The origin of the value: the plan, the topology or an assumption. */
   readonly source: string | Template;
-  /** Names of what it was worked out from, where no expression can say how. */
+  /** The names that the value was computed from, if it was computed in code and not by an expression. */
   readonly from?: readonly string[];
-  /** The share with which it adds up to 1 in every sample. */
+  /** The name of the complementary share. The two add up to 1 in every sample. */
   readonly restOf?: string;
 }
 
-/** What a user writes over a formula: an expression or a constant with bounds. */
+/** A user's replacement for a formula: an expression, or a constant with bounds. */
 export interface Override {
   readonly name: string;
   readonly expression: string | UncertainConstant;
@@ -46,21 +46,21 @@ export interface Value extends Interval {
 
 export type Values = Pick<Sheet, 'value'>;
 
-/** Ours have at most a few dozen. */
+/** The most nodes in a derivation tree. The built-in formulas need at most a few dozen. */
 const derivationMax = 300;
 
 const silent = tr('');
 
 /**
- * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` hold 80 % of the
- * samples, and are worked out only when they are read. A name whose inputs are not known has no value, and a division
- * by zero likewise: a figure that cannot be told is left out, never guessed.
+ * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` cover 80 % of the
+ * samples, and are computed only when they are read. A name has no value if an input is unknown or if it divides by
+ * zero: an unknown figure is omitted, never guessed.
  */
 export class Sheet {
   private readonly entries: ReadonlyMap<string, Entry>;
   private readonly values = new Map<string, Value | undefined>();
   private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
-  /** The trees that were not cut. Most figures share their branches. */
+  /** A cache of the trees that were not truncated. Most figures share subtrees. */
   private readonly derivations = new Map<string, { readonly tree: Derivation; readonly nodes: number }>();
 
   constructor(
@@ -73,7 +73,7 @@ export class Sheet {
     this.entries = entriesOf(formulas, overrides);
   }
 
-  /** The same formulas with more inputs, or other values for some. */
+  /** Returns a sheet with the same formulas and with added or replaced inputs. */
   with(given: Iterable<readonly [string, GivenValue]>): Sheet {
     return new Sheet(
       this.formulas,
@@ -84,13 +84,13 @@ export class Sheet {
     );
   }
 
-  /** The value of a formula or an input, in its own unit. */
+  /** Returns the value of a formula or an input in its own unit, or undefined if it is unknown. */
   value(name: string): Value | undefined {
     if (!this.values.has(name)) this.values.set(name, this.workOut(name));
     return this.values.get(name);
   }
 
-  /** The values in each of `count` samples. They are certain, and the same name is drawn alike in every sheet. */
+  /** Returns `count` samples, each with one exact value for every name. A name gets the same draws in every sheet. */
   samples(count: number): Values[] {
     const { formulas, inputs, given, overrides, sampling } = this;
     const sampled = new Sheet(formulas, inputs, given, overrides, { ...sampling, samples: count - 1 });
@@ -111,7 +111,7 @@ export class Sheet {
     }));
   }
 
-  /** The inputs and constants that are given as ranges and that `name` depends on. */
+  /** Returns the inputs and constants that `name` depends on and that are given as ranges. */
   uncertaintiesOf(name: string): string[] {
     const reached = new Set([name]);
     for (const at of reached)
@@ -123,8 +123,8 @@ export class Sheet {
   }
 
   /**
-   * How `name` came about; nothing where it has no value. A tree of more than `derivationMax` nodes, as overrides
-   * that name one another again and again can make, is cut.
+   * Returns the derivation of `name`, or undefined if it has no value. Truncates the tree at `derivationMax` nodes,
+   * which overrides that refer to one another repeatedly can exceed.
    */
   derivation(name: string, language: Language): Derivation | undefined {
     return this.derive(name, language, { nodes: derivationMax });
@@ -158,7 +158,7 @@ export class Sheet {
       name,
       ...value,
       title: format(entry?.title ?? this.inputs.get(name)?.title ?? verbatim(name)),
-      // No expression says how an input follows from its parts, so its source does.
+      // An input that is computed from parts has no expression, so show its source instead.
       expression: entry?.text ?? (children.length === 0 ? '' : source),
       source,
       explanation: format(entry?.explanation ?? ''),
@@ -194,11 +194,11 @@ export class Sheet {
     };
   }
 
-  /** In bytes, seconds, cores, dollars. */
+  /** Returns the middle value or the samples of a name, in bytes, seconds, cores or dollars. */
   private column(name: string, of: 'middle' | 'samples'): Column {
     const known = this.columns[of].get(name);
     if (known !== undefined) return known;
-    // A name that needs itself finds no value here, and so has none.
+    // This placeholder breaks cycles: a name that depends on itself reads NaN and has no value.
     this.columns[of].set(name, Number.NaN);
     const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
     const [low = Number.NaN, mid = low, high = low] = unit === undefined ? [] : this.ends(name, unit, of);
@@ -226,12 +226,12 @@ export class Sheet {
     if (restOf !== undefined) return [operators.subtract(1, this.column(restOf, of))];
     const { factor } = unitOf(unit);
     if (given === undefined) return [];
-    // The ends of a given range may be sampled only when they are read.
+    // Avoid reading `low` and `high` for a middle value: they may be getters that trigger sampling.
     return isMiddle ? [given.mid * factor] : [given.low * factor, given.mid * factor, given.high * factor];
   }
 }
 
-/** A search makes hundreds of sheets from the same formulas, most of them with the same overrides. */
+/** Returns the entries by name. It is cached because a search builds hundreds of sheets from the same formulas. */
 const entriesOf = rememberedPair((formulas: readonly Formula[], overrides: readonly Override[]) => {
   const own = new Map(overrides.map((override) => [override.name, override]));
   const entries = new Map<string, Entry>();
@@ -249,7 +249,7 @@ function entryOf(formula: Formula, override: Override | undefined): Entry {
   const expression = override?.expression ?? formula.expression;
   const parts =
     typeof expression === 'string' ? [expression] : [expression.low, expression.mid, expression.high];
-  // `check` marks what cannot be read in the plan; here it counts as left out.
+  // Ignore an override that does not parse. `check` reports it in the plan.
   if (override !== undefined && !parts.every((part) => readExpression(part).ok))
     return entryOf(formula, undefined);
   const text =

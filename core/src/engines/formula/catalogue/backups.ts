@@ -1,4 +1,4 @@
-/** How large backups are, and how long a backup, a restore and the first import take. */
+/** Defines the formulas for the size of backups, and for the duration of a backup, a restore and the first import. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula, type Input } from '../formula';
 

@@ -1,4 +1,4 @@
-/** The load of TiProxy and TiCDC. The same in both profiles. */
+/** Defines the formulas for the load of TiProxy and TiCDC. Both profiles share them. */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula } from '../formula';
 

@@ -1,10 +1,10 @@
-/** Cores that the queries need. */
+/** Defines the formulas for the cores that queries need. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula } from '../formula';
 import { latency } from './latency';
 import { statementCosts } from './statement-costs';
 
-/** The share of the cores to plan for. */
+/** The highest CPU utilisation to plan for, as a fraction. */
 export const cpuLimit = 0.8;
 
 export const compute: readonly Formula[] = [

@@ -1,4 +1,4 @@
-/** What all that is needed costs in a month of 730 hours. */
+/** Defines the formulas for the cost of the needed resources in a month of 730 hours. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula, type Input } from '../formula';
 

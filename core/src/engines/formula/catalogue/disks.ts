@@ -1,4 +1,4 @@
-/** The parts of the space budget of a disk, for every component. */
+/** Defines the formulas for the parts of a disk's space budget, for every component. */
 
 import { advisedPdBytes } from '../../../base/facts/hardware';
 import { tr } from '../../../base/messages/message';
@@ -38,7 +38,7 @@ const titles = {
   tiflash: tr('Live data in all TiFlash replicas'),
 } as const;
 
-/** The same in both profiles. */
+/** The formulas that both profiles share. */
 export const disks: readonly Formula[] = [
   {
     name: 'stored_old_versions',

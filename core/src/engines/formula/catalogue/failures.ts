@@ -1,4 +1,4 @@
-/** How often something fails. */
+/** Defines the formulas for failure rates. */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula } from '../formula';
 

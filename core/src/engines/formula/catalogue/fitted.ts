@@ -1,4 +1,4 @@
-/** Rows for the constants that `npm run calibrate` fits to published benchmarks. */
+/** Builds formulas for the constants that `npm run calibrate` fits to published benchmarks. */
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
@@ -9,7 +9,7 @@ export const fittedSource = tr('fitted to {count} benchmark reports in TiDB’s 
   count: calibration.reports.length,
 });
 
-/** One coefficient. Its error is in a factor that it shares with the others. */
+/** Returns the formula of one fitted coefficient. Its error is in a separate factor, shared with other coefficients. */
 export function fitted(name: string, value: number, unit: string, title: Template): Formula {
   return {
     name,
@@ -21,7 +21,7 @@ export function fitted(name: string, value: number, unit: string, title: Templat
   };
 }
 
-/** A factor that holds 80 % of the errors. */
+/** Returns the formula of an error factor whose range covers 80 % of the errors of the fit. */
 export function fittedError(name: string, error: Interval, title: Template, explanation: Template): Formula {
   return { name, unit: 'factor', expression: constant(error), title, explanation, source: fittedSource };
 }

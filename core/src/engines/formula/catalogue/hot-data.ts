@@ -1,4 +1,4 @@
-/** How much of the data that is read often the caches hold. */
+/** Defines the formulas for how much of the frequently read data fits in the caches. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula, type Input } from '../formula';
 

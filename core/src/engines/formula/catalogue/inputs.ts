@@ -1,4 +1,4 @@
-/** What formulas take from the plan and the topology. */
+/** Lists the inputs that formulas take from the plan and the topology. */
 
 import { type SizedRole, sizedRoles } from '../../../base/facts/hardware';
 import { roleName } from '../../../base/facts/roles';

@@ -1,4 +1,4 @@
-/** How long a query takes on the nodes that are there: round trips, work, and waiting for a CPU. */
+/** Defines the formulas for query latency on the existing nodes: round trips, work, and waiting for a CPU. */
 
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula } from '../formula';
@@ -39,7 +39,7 @@ export const latency: readonly Formula[] = [
   {
     name: 'queue_length',
     unit: 'factor',
-    // Dividing by zero leaves an overloaded cluster without a latency.
+    // The division by zero is deliberate: the latency of an overloaded cluster has no value.
     expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${c.batching} - busiest_cpu_use : 0)`,
     title: tr('Queue before the CPUs'),
     explanation: tr('It holds up to full use. Beyond that, queues grow without end.'),

@@ -1,4 +1,4 @@
-/** The memory of a TiKV and of the system. Each process has a sheet of its own, with the values of its machine. */
+/** Defines the formulas for the memory of TiKV and of the system. Each process is evaluated with its machine's values. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula, type Input } from '../formula';
 

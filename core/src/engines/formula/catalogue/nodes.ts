@@ -1,4 +1,4 @@
-/** How many nodes of each kind, and what they add up to. */
+/** Defines the formulas for the number of nodes of each component, and for their total resources. */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula } from '../formula';
 

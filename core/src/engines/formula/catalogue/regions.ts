@@ -1,4 +1,4 @@
-/** Regions, and what they cost TiKV and PD. */
+/** Defines the formulas for the number of Regions and their overhead on TiKV and PD. */
 import { tr, trAs } from '../../../base/messages/message';
 import type { Formula, Input } from '../formula';
 

@@ -1,4 +1,7 @@
-/** TiFlash on S3: what a Write Node gathers while S3 is away, and what Compute Nodes fetch into a cold cache. */
+/**
+ * Defines the formulas for TiFlash on S3: a Write Node's backlog in an S3 outage, and the warm-up of Compute Node
+ * caches.
+ */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula, type Input } from '../formula';
 

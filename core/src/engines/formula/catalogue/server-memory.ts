@@ -1,4 +1,4 @@
-/** The memory of PD, TiFlash, TiCDC, TiProxy and monitoring, each for one process. */
+/** Defines the formulas for the memory of one process of PD, TiFlash, TiCDC, TiProxy and monitoring. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula } from '../formula';
 

@@ -1,4 +1,4 @@
-/** CPU time of a statement on TiDB and TiKV, by its class. */
+/** Defines the formulas for the CPU time of each class of statement on TiDB and TiKV. */
 
 import { queryFactors } from '../../../base/facts/query-costs';
 import { type Template, tr } from '../../../base/messages/message';
@@ -83,7 +83,7 @@ export const statementCosts: readonly Formula[] = [
   ...costsOf('tikv', 'TiKV'),
 ];
 
-/** Each component has its own: a measurement of one settles nothing of the other. */
+/** Returns the error factors of one component. They are separate because measuring TiDB says nothing about TiKV. */
 function errorsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
   return [
     fittedError(
@@ -107,7 +107,7 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
   const title = (work: Template) => tr('{name}’s CPU time of {work}', { name, work });
   const cost = (what: string, micros: number, work: Template) =>
     fitted(`${role}_${what}_cost`, micros, 'us', title(work));
-  // Reads fill TiDB first, so the published peaks say nothing about TiKV's error.
+  // Reads saturate TiDB first, so the published peaks say nothing about TiKV's error.
   const pointError = role === 'tidb' ? ' * tidb_point_error' : '';
   return [
     cost('point', c[`${role}Point`], tr('a point get')),

@@ -1,4 +1,4 @@
-/** What data becomes on the disks of TiKV. */
+/** Defines the formulas for the space that data takes on TiKV's disks. */
 
 import { compressedShare } from '../../../base/facts/compression';
 import { tr } from '../../../base/messages/message';
@@ -31,7 +31,7 @@ export const engineInputs: readonly Input[] = [
 /** Source: TiDB's capacity-planning text; 4 TB is the most that its documentation advises for one store. */
 const diskClasses = ['500 GB', '750 GB', '1 TB', '1.5 TB', '2 TB', '3 TB', '4 TB'] as const;
 
-/** The first class that is enough, the last where none is. */
+/** Returns an expression for the smallest disk class that holds `name`, or for the largest class if none does. */
 function nextClass(name: string, [first = '', ...rest]: readonly string[]): string {
   return rest.length === 0 ? first : `${name} <= ${first} ? ${first} : ${nextClass(name, rest)}`;
 }
@@ -41,7 +41,7 @@ function compressed(end: keyof Interval): string {
   return `${compressedShare[end]} + ${1 - compressedShare[end]} * codec_loss`;
 }
 
-/** The same in both profiles. */
+/** The formulas that both profiles share. */
 export const storage: readonly Formula[] = [
   {
     name: 'storage_replicated',
@@ -141,7 +141,7 @@ export const textbookStorage: readonly Formula[] = [
   },
 ];
 
-/** What RocksDB, Raft Engine and PD do to the data. */
+/** The formulas that model the effects of RocksDB, Raft Engine and PD on disk space. */
 export const physicalStorage: readonly Formula[] = [
   {
     name: 'tuned_space',

@@ -1,4 +1,4 @@
-/** The memory of one TiDB server. */
+/** Defines the formulas for the memory of one TiDB server. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula } from '../formula';
 

@@ -1,4 +1,4 @@
-/** The cores that TiFlash's queries and writes take, and what it keeps on its first disk and in the caches of Compute Nodes. */
+/** Defines the formulas for TiFlash's CPU use, its first disk, and the caches of Compute Nodes. */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula, type Input } from '../formula';
 

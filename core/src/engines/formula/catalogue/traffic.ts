@@ -1,4 +1,4 @@
-/** What queries move over the network, and what they ask of the disks. */
+/** Defines the formulas for the network traffic and the disk I/O of queries. */
 import { tr } from '../../../base/messages/message';
 import { assumed, derived, type Formula, type Input } from '../formula';
 
