@@ -1,25 +1,22 @@
 /**
- * Where PD lets chance decide (the order of a hash map, a random draw), the library asks: one function chooses among
- * what is equally right. With a seeded one a run can be repeated; with `everyOutcome` all that PD could do is seen.
+ * Makes PD's random choices (hash map order, random draws) explicit: a `Choose` function picks among equally valid
+ * options. A seeded function makes a run repeatable, and `everyOutcome` lists everything that PD could do.
  */
 
-/** Takes one of a list; nothing of an empty one. */
+/** Picks one element of a list. Returns undefined for an empty list. */
 export type Choose = <T>(equals: readonly T[]) => T | undefined;
 
 export const takeFirst: Choose = (equals) => equals[0];
 
-/** More outcomes than any decision about one Region has; a list that is longer ends here. */
+/** The limit on enumerated outcomes. No decision about a single Region has this many. */
 const maxOutcomes = 10_000;
 
-/** The outcomes of all ways to choose, in the order of the lists. The function is run once for each way. */
+/** Returns the outcomes of all combinations of choices, in list order. Calls `run` once for each combination. */
 export function everyOutcome<T>(run: (choose: Choose) => T): readonly T[] {
   return [...outcomesOf(run)];
 }
 
-/**
- * The same one by one. `rank` puts options of a higher rank first, so that who looks for one outcome among very many
- * finds it soon.
- */
+/** Yields the outcomes of `everyOutcome` lazily. Options with a higher `rank` come first, which speeds up a search. */
 export function* outcomesOf<T>(
   run: (choose: Choose) => T,
   rank?: (option: unknown) => number,
@@ -39,7 +36,7 @@ export function* outcomesOf<T>(
   }
 }
 
-/** The path with the last choice that has another way moved on to it. */
+/** Returns the next combination, by advancing the last choice that has an untried option. Undefined at the end. */
 function nextPath(
   taken: readonly { readonly at: number; readonly of: number }[],
 ): readonly number[] | undefined {

@@ -1,6 +1,6 @@
 /**
- * TiKV's encoding of keys that compare as their bytes do: groups of eight bytes, each with a ninth that says how many
- * were filled up with zeros. Source: tikv/pd pkg/codec/codec.go, DecodeBytes.
+ * Decodes TiKV's memcomparable keys: groups of eight bytes, each followed by a marker byte that gives the number of
+ * padding zeros. Source: tikv/pd pkg/codec/codec.go, DecodeBytes.
  */
 import type { Key } from './model/key';
 
@@ -9,7 +9,7 @@ export type KeyFlaw = 'too-short' | 'marker' | 'padding';
 const groupBytes = 8;
 const fullMarker = 0xff;
 
-/** The bytes that were encoded, or what keeps the key from being an encoded one; what follows its last group does not matter. */
+/** Returns the decoded bytes, or the reason why the key is not a valid encoding. Ignores bytes after the last group. */
 export function decodeKey(key: Key): { readonly bytes: Key } | { readonly flaw: KeyFlaw } {
   const groupLength = 2 * (groupBytes + 1);
   let bytes = '';

@@ -1,11 +1,11 @@
-/** Which stores a rule may use. Source: tikv/pd pkg/schedule/placement/label_constraint.go. */
+/** Decides which stores match a rule's label constraints. Source: tikv/pd pkg/schedule/placement/label_constraint.go. */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import type { LabelConstraint } from './model/rule';
 import type { Store, StoreLabel } from './model/store';
 import { labelValueIn } from './store/label';
 
-/** One constraint alone: the key without case, the values with case; a missing label is the empty value. */
+/** Returns true if a store matches one constraint. Keys ignore case, values do not, and a missing label is empty. */
 export function matchesConstraint(store: Store, constraint: LabelConstraint): boolean {
   return matches(constraint, store.labels);
 }
@@ -26,7 +26,7 @@ const matches = rememberedPair(
   },
 );
 
-/** A store with such a label is used only by rules that name the label; the case of the key counts. */
+/** Returns true for a label that reserves its store for the rules that name the label. The key is case-sensitive. */
 export function isExclusiveLabel(key: string): boolean {
   return key === 'engine' || key === 'exclusive' || key.startsWith('$');
 }
@@ -41,7 +41,7 @@ const listMatches = rememberedPair(
   },
 );
 
-/** All of a list, and no exclusive label that the list does not name. A store that PD does not know never matches. */
+/** Returns true if a store matches all constraints and they name all of its exclusive labels. False for an unknown store. */
 export function matchesConstraints(
   store: Store | undefined,
   constraints: readonly LabelConstraint[],

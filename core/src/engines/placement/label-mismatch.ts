@@ -1,15 +1,15 @@
-/** Why a rule may not use a store: which constraint does not hold, or which label the rule would have to name. */
+/** Explains why a rule may not use a store: a constraint fails, or the rule does not name an exclusive label. */
 import { isExclusiveLabel, matchesConstraint, matchesConstraints } from './label-constraint';
 import type { LabelConstraint } from './model/rule';
 import type { Store } from './model/store';
 
-/** What keeps a store from a rule. */
+/** The reason why a store does not match a rule. */
 export type Mismatch =
   | { readonly kind: 'constraint'; readonly constraint: LabelConstraint }
-  /** A label that only rules that name it get at. */
+  /** The store has an exclusive label that the rule does not name. */
   | { readonly kind: 'exclusive'; readonly key: string; readonly value: string };
 
-/** The first reason; nothing for a store that the rule may use. */
+/** Returns the first reason for a mismatch, or undefined if the store matches. */
 export function mismatchOf(store: Store, constraints: readonly LabelConstraint[]): Mismatch | undefined {
   if (matchesConstraints(store, constraints)) return undefined;
   const constraint = constraints.find((one) => !matchesConstraint(store, one));

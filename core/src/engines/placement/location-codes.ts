@@ -1,17 +1,17 @@
 /**
- * Locations as small numbers, a number a level, so that to compare two stores takes no text. They hold for one list of
- * location labels and are kept as long as it is.
+ * Encodes locations as small numbers, one for each level, so that stores are compared without strings. The codes are
+ * valid for one list of location labels, and are cached as long as that list exists.
  */
 import type { Store, StoreLabel } from './model/store';
 import { locationOf } from './store/label';
 
-/** The value of each level, coarse to fine; 0 where the store has none. Two that differ by case alone are one. */
+/** The code of each level's value, coarse to fine, or 0 for a missing label. Values are compared without case. */
 export type LocationCode = readonly number[];
 
 export class LocationCodes {
   private readonly numbers = new Map([['', 0]]);
   private readonly known = new WeakMap<readonly StoreLabel[], LocationCode>();
-  /** What a pair scores that differs first on a level. */
+  /** For each level, the score of two stores that first differ on that level. */
   readonly scores: readonly number[];
 
   constructor(private readonly locationLabels: readonly string[]) {
@@ -29,7 +29,7 @@ export class LocationCodes {
     return code;
   }
 
-  /** `pairScore` of `location.ts`. */
+  /** Returns the same score as `pairScore` in `location.ts`, for encoded locations. */
   pairScore(a: LocationCode, b: LocationCode): number {
     for (let level = 0; level < a.length; level++) {
       const left = a[level];
@@ -39,7 +39,7 @@ export class LocationCodes {
     return 0;
   }
 
-  /** The score of two that differ on the coarsest level: none is higher. */
+  /** The highest score of a pair, which two stores have if they differ on the coarsest level. */
   get maxScore(): number {
     return this.scores[0] ?? 0;
   }

@@ -1,13 +1,13 @@
 /**
- * How far two stores are apart, as PD sees it: the first location label on which both have a value and differ,
- * compared without case. A missing label counts as "same place".
- * Source: tikv/pd pkg/core/store.go, CompareLocation and DistinctScore.
+ * Measures the distance of two stores as PD does: by the first location label on which both have a value and differ,
+ * ignoring case. A missing label counts as the same location. Source: tikv/pd pkg/core/store.go, CompareLocation and
+ * DistinctScore.
  */
 
-/** The values of a store for the location labels, coarse to fine; empty where it has none. */
+/** A store's values for the location labels, coarse to fine. A missing label is the empty string. */
 export type Location = readonly string[];
 
-/** The index of the first level on which the two differ, or -1. */
+/** Returns the index of the first level on which two locations differ, or -1. */
 export function compareLocation(a: Location, b: Location): number {
   for (let level = 0; level < a.length; level++) {
     const left = a[level] ?? '';
@@ -17,7 +17,7 @@ export function compareLocation(a: Location, b: Location): number {
   return -1;
 }
 
-/** PD's score of a pair: 100 to the power of the levels below the one that differs; 0 where none does. */
+/** Returns PD's score of a pair: 100 to the power of the number of levels below the first difference, or 0 if none. */
 export function pairScore(a: Location, b: Location): number {
   const level = compareLocation(a, b);
   if (level < 0) return 0;
@@ -27,8 +27,9 @@ export function pairScore(a: Location, b: Location): number {
 }
 
 /**
- * What the isolation filter compares: the values from the coarsest label down to the isolation level, exactly and with
- * case, a missing one as the empty value. Source: tikv/pd pkg/schedule/filter/filters.go, isolationFilter.
+ * Returns the key that the isolation filter compares: the values from the coarsest label down to the isolation level.
+ * The comparison is case-sensitive, and a missing label is empty. Source: tikv/pd pkg/schedule/filter/filters.go,
+ * isolationFilter.
  */
 export function isolationKey(location: Location, isolationIndex: number): string {
   return JSON.stringify(location.slice(0, isolationIndex + 1));

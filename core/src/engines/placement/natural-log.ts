@@ -1,9 +1,10 @@
-/** Of the odd numbers from 25 down to 1. */
+/** The reciprocals of the odd numbers from 25 down to 1. */
 const reciprocals = Array.from({ length: 13 }, (_, at) => 1 / (25 - 2 * at));
 
 /**
- * The natural logarithm from basic operations alone. `Math.log` may differ in the last bit between engines, and a
- * score that differs in the last bit is another decision. Accurate to about 2 units in the last place.
+ * Returns the natural logarithm, using only basic arithmetic. `Math.log` may differ in the last bit between
+ * JavaScript engines, and that difference in a score can change a decision. Accurate to about 2 units in the last
+ * place.
  */
 export function naturalLog(x: number): number {
   if (!(x > 0)) return x === 0 ? Number.NEGATIVE_INFINITY : Number.NaN;

@@ -1,38 +1,38 @@
 /**
- * What decides differently between versions of PD. One row each: since which version, and what was before.
- * Compared: tikv/pd v8.5.7 against its master of August 2026 (after v9.0.0-beta.2); version gates of
- * pkg/versioninfo/feature.go. Older versions than 8.5 decide as 8.5.7 does, but for those gates: more is not known.
+ * Lists the decisions that differ between versions of PD, with one flag for each. The flags come from comparing
+ * tikv/pd v8.5.7 with its master of August 2026 (after v9.0.0-beta.2), and from the version gates in
+ * pkg/versioninfo/feature.go. Apart from those gates, versions before 8.5 are assumed to decide as 8.5.7 does.
  */
 import { atLeast } from '../../base/facts/versions';
 
 export interface Profile {
   readonly version: string;
-  /** Membership changes in joint consensus. */
+  /** True if membership changes use joint consensus. */
   readonly jointConsensus: boolean;
-  /** Peers may be switched between witness and non-witness. */
+  /** True if peers can switch between witness and non-witness. */
   readonly switchWitness: boolean;
-  /** Where two stores are equally fit to lead, the one with the lower leader score; before, the lowest store id. */
+  /** True if the lower leader score breaks a tie between leader candidates. Otherwise the lowest store id does. */
   readonly leaderScoreBreaksTies: boolean;
-  /** The rule checker adds a missing TiFlash learner before it replaces a peer on a store that is being drained. */
+  /** True if the rule checker adds a missing TiFlash learner before it replaces a peer on a draining store. */
   readonly addsTiflashLearnerFirst: boolean;
-  /** balance-leader looks at the filters of a leader's store also where it fills the emptiest store. */
+  /** True if balance-leader also filters the source store when it moves a leader into the emptiest store. */
   readonly balanceLeaderChecksSourceOfInward: boolean;
   /** The largest batch that balance-leader accepts. */
   readonly balanceLeaderBatchMax: number;
-  /** Moving leaders in and out of a store are paused each for itself; before, one flag stopped both. */
+  /** True if incoming and outgoing leader transfers are paused separately. Otherwise one flag pauses both. */
   readonly pausesLeaderByDirection: boolean;
-  /** `tiflash_compute` is an engine of its own. */
+  /** True if `tiflash_compute` is a separate engine. */
   readonly tiflashComputeEngine: boolean;
-  /** DR auto-sync looks at placement rules; before, at `primary-replicas` and `dr-replicas` alone. */
+  /** True if DR auto-sync counts voters by placement rules. Otherwise it uses `primary-replicas` and `dr-replicas`. */
   readonly drCountsByRules: boolean;
-  /** TiKV reports queries, by which hot Regions are found; before, bytes and keys alone. */
+  /** True if TiKV reports queries for finding hot Regions. Otherwise it reports only bytes and keys. */
   readonly reportsQueries: boolean;
 }
 
-/** The version whose decisions are taken where none is named. */
+/** The version that is modelled if none is given. */
 export const newestVersion = 'v9.0.0';
 
-/** Text that is no version (`latest`, `nightly`) stands for the newest. */
+/** Returns the profile of a version. Text that is not a version, such as `latest` or `nightly`, means the newest. */
 export function profileOf(version: string): Profile {
   const since = (wanted: string) => atLeast(version, wanted);
   const master = since('v9.0.0');

@@ -1,4 +1,7 @@
-/** The key space cut into pieces. Source: tikv/pd pkg/schedule/rangelist. */
+/**
+ * Divides the key space into pieces at "cuts", the keys where ranges start or end. Source: tikv/pd
+ * pkg/schedule/rangelist.
+ */
 import { beforeEnd, endsWithin, type Key } from './model/key';
 
 export interface KeyRange {
@@ -7,12 +10,12 @@ export interface KeyRange {
   readonly endKey: Key;
 }
 
-/** A piece reaches to where the next starts. */
+/** A piece of the key space. It ends where the next piece starts. */
 interface Piece {
   readonly startKey: Key;
 }
 
-/** Where any of the ranges starts or ends, ascending. */
+/** Returns the keys at which any of the ranges starts or ends, ascending. */
 export function cutsOf(ranges: readonly KeyRange[]): readonly Key[] {
   const keys = new Set(ranges.map(({ startKey }) => startKey));
   for (const { endKey } of ranges) if (endKey !== '') keys.add(endKey);
@@ -23,7 +26,7 @@ export function covers({ startKey, endKey }: KeyRange, key: Key): boolean {
   return startKey <= key && beforeEnd(key, endKey);
 }
 
-/** What is left of ranges when others are taken out of them, as balance-range takes them from the other schedulers. */
+/** Returns `ranges` minus `taken`. PD does this to keep other schedulers out of the ranges of balance-range. */
 export function withoutRanges(ranges: readonly KeyRange[], taken: readonly KeyRange[]): readonly KeyRange[] {
   return taken.reduce<readonly KeyRange[]>(
     (left, range) => left.flatMap((one) => withoutRange(one, range)),
@@ -42,7 +45,7 @@ function withoutRange(range: KeyRange, taken: KeyRange): readonly KeyRange[] {
   ];
 }
 
-/** The piece that holds the whole range; nothing where a cut lies inside it. */
+/** Returns the piece that contains the whole range, or undefined if a cut lies inside the range. */
 export function pieceOf<T extends Piece>(pieces: readonly T[], startKey: Key, endKey: Key): T | undefined {
   const at = firstAfter(pieces, startKey);
   const next = pieces[at];
@@ -50,7 +53,7 @@ export function pieceOf<T extends Piece>(pieces: readonly T[], startKey: Key, en
   return pieces[at - 1];
 }
 
-/** The cuts strictly inside a range, ascending. */
+/** Returns the cuts strictly inside a range, ascending. */
 export function cutsInside(pieces: readonly Piece[], startKey: Key, endKey: Key): readonly Key[] {
   const cuts: Key[] = [];
   for (let at = firstAfter(pieces, startKey); at < pieces.length; at++) {
@@ -61,7 +64,7 @@ export function cutsInside(pieces: readonly Piece[], startKey: Key, endKey: Key)
   return cuts;
 }
 
-/** The index of the first piece that starts after the key. */
+/** Returns the index of the first piece that starts after the key. */
 function firstAfter(pieces: readonly Piece[], key: Key): number {
   let low = 0;
   let high = pieces.length;

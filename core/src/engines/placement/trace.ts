@@ -1,11 +1,11 @@
 /**
- * Why a decision came out as it did, as data: who asked, which filter refused which store and with which figures,
- * which score decided. Without a collector nothing of it is made.
+ * Defines the trace of a decision: the caller, the filters that refused stores with their figures, and the deciding
+ * scores. Entries are built only if the view has a trace function.
  */
 
 export type Direction = 'source' | 'target';
 
-/** What refused a store, or a Region. A sentence for each is the business of who shows it. */
+/** The reason why a store or a Region was refused. The code that displays a refusal provides its wording. */
 export type RefusalCode =
   | 'removed'
   | 'removing'
@@ -39,7 +39,7 @@ export type RefusalCode =
   | 'region-witness'
   | 'snapshot-sender';
 
-/** Where PD's builder of operators gives up. */
+/** The reason why PD's operator builder failed. */
 export type BuildErrorCode =
   | 'has-peer'
   | 'in-joint-state'
@@ -63,7 +63,7 @@ export type BuildErrorCode =
   | 'several-leaders'
   | 'unhealthy';
 
-/** Why a way that a checker tried gave no operator. */
+/** The reason why a checker's attempt gave no operator. */
 export type FailureCode =
   | BuildErrorCode
   | 'leader-cannot-be-witness'
@@ -72,7 +72,7 @@ export type FailureCode =
   | 'no-store-to-replace'
   | 'peer-cannot-be-leader';
 
-/** The figures of a refusal by name, units in the names: `{availableBytes, capacityBytes, lowSpaceRatio}`. */
+/** The figures of a refusal. Their names include the units, as in `{availableBytes, capacityBytes, lowSpaceRatio}`. */
 export type Figures = Readonly<Record<string, number | string | boolean | null>>;
 
 export type TraceEntry =
@@ -92,15 +92,15 @@ export type TraceEntry =
       readonly storeId: number;
       readonly value: number;
     }
-  /** The stores that are equally right; PD takes the one that its hash map gives first. */
+  /** The equally good stores. PD takes the one that its hash map yields first. */
   | {
       readonly what: 'chosen';
       readonly scope: string;
-      /** Chosen to give a copy up, or to take one. */
+      /** `source` if the store gives up a copy, and `target` if it receives one. */
       readonly direction: Direction;
       readonly storeIds: readonly number[];
     }
-  /** A way that was tried and gave no operator. */
+  /** An attempt that gave no operator. */
   | { readonly what: 'failed'; readonly scope: string; readonly code: FailureCode; readonly figures: Figures }
   /** A step of a checker that found nothing to do, or did not apply. */
   | { readonly what: 'passed'; readonly scope: string; readonly code: string };

@@ -1,6 +1,7 @@
 /**
- * Stores that could take a copy, the emptiest first. No store is further away than one whose coarsest location label has
- * another value than those of all copies, so that the first such store is mostly the answer, without a look at the rest.
+ * Provides a fast path for choosing the store of a new copy. The best possible location is one whose coarsest label
+ * differs from that of every existing copy. The emptiest such store is usually the answer, so the others are not
+ * scored.
  */
 import { mapped } from '../../../base/collections/mapped';
 import type { LocationCode } from '../location-codes';
@@ -19,24 +20,24 @@ interface Answer {
   readonly ids: readonly number[];
 }
 
-/** A cluster has few regions or zones; where the coarsest label is the host there is no use in keeping answers. */
+/** The cache limit. A cluster has few regions or zones; if the coarsest label is the host, caching does not help. */
 const maxAnswers = 64;
 
 export class ApartTargets {
   private readonly candidates: readonly Candidate[];
-  /** By the places that are taken. */
+  /** Cached answers, keyed by the coarsest label values of the existing copies. */
   private readonly answers = new Map<string, Answer>();
 
-  /** In the order of their ids; all could take a copy when the view was made. `hasRoom` is asked anew each time. */
+  /** `candidates` are ordered by id, and could all take a copy when the view was made. `hasRoom` is never cached. */
   constructor(
     candidates: readonly Candidate[],
     private readonly hasRoom: (store: Store) => boolean,
   ) {
-    // Without the label a store is nowhere for sure.
+    // A store without the coarsest label cannot be known to be apart from any other.
     this.candidates = candidates.filter(({ code }) => isKnown(code)).sort((a, b) => a.load - b.load);
   }
 
-  /** The emptiest that are apart from all of `taken`, in the order of their ids; none where that takes a closer look. */
+  /** Returns the emptiest stores that are apart from all of `taken`, ordered by id. Empty if a full search is needed. */
   find({ peers }: Region, taken: readonly LocationCode[]): readonly Store[] {
     if (taken.length === 0 || !taken.every(isKnown)) return [];
     const key = mapped(taken, (code) => code[0]).join();

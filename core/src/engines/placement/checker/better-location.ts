@@ -1,4 +1,4 @@
-/** Moves a peer of a rule to where it is further from the others. Source: checker/rule_checker.go, getBetterLocation. */
+/** Moves a peer of a rule to a location further from the other peers. Source: checker/rule_checker.go, getBetterLocation. */
 import type { RuleFit } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { locationCodes } from '../location-codes';
@@ -13,7 +13,7 @@ import { selectStoreToImprove, selectStoreToRemoveEvenIfBlocked } from './strate
 export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
   const { rule } = ruleFit;
   if (rule.locationLabels.length === 0) return undefined;
-  // Most Regions stand as far apart as can be. Whoever listens is still told how PD finds that out.
+  // Most Regions are already as far apart as possible. Skip the shortcut when tracing, so the trace shows PD's steps.
   if (check.view.trace === undefined && isFurthestApart(check, ruleFit)) return undefined;
   const isWitness = rule.isWitness && check.isWitnessEnabled;
   const strategy = strategyFor(check, rule, 'better-location', isWitness);
@@ -33,7 +33,7 @@ export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
   return attemptOf(createMovePeer(order, old.id, plannedPeer(selection.id, rule, isWitness)));
 }
 
-/** Whether each copy differs from every other in the coarsest label, so that no store can be further away. */
+/** Returns true if all copies differ in the coarsest label, so that no store can be further away. */
 function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }: RuleFit): boolean {
   const pairs = (stores.length * (stores.length - 1)) / 2;
   return (
@@ -42,7 +42,7 @@ function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }
   );
 }
 
-/** The Region's stores of the same engine that some rule with the same role could use: copies are kept apart from all. */
+/** Returns the Region's stores to keep a copy apart from: those of the same engine that match a rule with the same role. */
 function comparedStores({ view, region, fit }: RuleCheck, { rule }: RuleFit, old: Store): readonly Store[] {
   const engine = labelValue(old, engineKey);
   return regionStores(view, region).filter(

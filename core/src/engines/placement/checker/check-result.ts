@@ -3,26 +3,26 @@ import type { BuildResult } from '../operator/build-result';
 import type { FailureCode, Trace } from '../trace';
 
 /**
- * What PD keeps of a Region that it could not help: looked at again on every tick because what holds it up passes
- * (`temporary`), or noted as without a store that would do (`no-store`).
+ * Why PD could not repair a Region. `temporary`: the obstacle will pass, and PD retries on every tick. `no-store`: no
+ * store is suitable.
  */
 export type Waiting = 'temporary' | 'no-store';
 
 export interface CheckResult {
   readonly operator?: Operator;
   readonly waiting?: Waiting;
-  /** The store that was given a leader off a store that is going, which the next choice takes into account. */
+  /** The store that received the leader from a leaving store. The next choice of a leader takes it into account. */
   readonly offlineLeaderTo?: number;
 }
 
-/** One way that a checker tried: an operator, nothing to do, or why it failed. */
+/** The result of one repair attempt: an operator, undefined if there is nothing to do, or an error. */
 export type Attempt = Operator | undefined | { readonly error: FailureCode };
 
 export function isOperator(attempt: Attempt): attempt is Operator {
   return attempt !== undefined && !('error' in attempt);
 }
 
-/** An operator that cannot be built is a failed attempt, not a failed check. */
+/** Converts a build result to an attempt. A failed build fails only the attempt, not the whole check. */
 export function attemptOf(result: BuildResult): Attempt {
   return result.ok ? result.operator : { error: result.error.code };
 }

@@ -1,4 +1,4 @@
-/** Brings a Region out of joint consensus that was left in it. Source: checker/joint_state_checker.go. */
+/** Returns an operator for a Region that was left in joint consensus. Source: checker/joint_state_checker.go. */
 import type { ClusterView } from '../model/cluster-view';
 import { isInJointState, type Region } from '../model/region';
 import { createLeaveJointState } from '../operator/build';

@@ -1,10 +1,10 @@
-/** Where placement rules are off a learner does not stay one. Source: checker/learner_checker.go. */
+/** Promotes learners, as PD does if placement rules are off. Source: checker/learner_checker.go. */
 import type { ClusterView } from '../model/cluster-view';
 import { isLearner, type Region } from '../model/region';
 import { createPromoteLearner } from '../operator/build';
 import type { CheckResult } from './check-result';
 
-/** Promotes the first learner that can be. */
+/** Returns an operator for the first learner that can be promoted. */
 export function checkLearners(view: ClusterView, region: Region): CheckResult {
   for (const learner of region.peers.filter(isLearner)) {
     const result = createPromoteLearner({ view, region, description: 'promote-learner' }, learner);

@@ -9,15 +9,15 @@ import { createMergeRegion } from '../operator/merge-region';
 import { tableIdOf } from '../table-key';
 
 export interface AdjacentRegions {
-  /** Nothing at the edges of the key space, or where PD has a hole. */
+  /** Undefined at the edge of the key space, or if PD has no Region for that range. */
   readonly previous: Region | undefined;
   readonly next: Region | undefined;
 }
 
-/** What PD remembers besides the Regions. */
+/** The state of PD that merging depends on, besides the Regions. */
 export interface MergeMemory {
   readonly recentlySplit: ReadonlySet<number>;
-  /** PD merges nothing in its first `split-merge-interval`, since Regions may just have been loaded. */
+  /** PD's uptime. PD merges nothing during its first `split-merge-interval`, since Regions may just have been loaded. */
   readonly runningMs: number;
 }
 
@@ -25,7 +25,7 @@ const targetSizeMinMib = 500;
 const targetSizeFactor = 4;
 const keysPerMib = 10_000;
 
-/** Both operators, the source's first; none where the Region is left as it is. */
+/** Returns the operators of the source and of the target, in that order, or an empty list if there is no merge. */
 export function checkMerge(
   view: ClusterView,
   region: Region,
@@ -71,7 +71,7 @@ function isHealthy({ pendingPeers, downPeers }: Region): boolean {
   return pendingPeers.length === 0 && downPeers.length === 0;
 }
 
-/** The next one, or the previous where that alone will do or is smaller. */
+/** Returns the merge target: the next Region, or the previous one if only that is eligible or if it is smaller. */
 function targetOf(
   view: ClusterView,
   region: Region,
@@ -99,13 +99,16 @@ function isTarget(view: ClusterView, region: Region, adjacent: Region, memory: M
   );
 }
 
-/** Nothing is brought to a store that is being drained. */
+/** Returns false for an unknown or draining store, to which a merge must not move data. */
 function isStaying(view: ClusterView, storeId: number): boolean {
   const store = view.store(storeId);
   return store !== undefined && store.nodeState !== 'Removing';
 }
 
-/** Whether the two may be one: neighbours, no cut between or inside, no label against it, one table where PD minds. */
+/**
+ * Returns true if two Regions may merge: they are adjacent, no rule or label splits the range, no label denies it,
+ * and they are in one table if PD requires that.
+ */
 export function allowsMerge(view: ClusterView, region: Region, adjacent: Region): boolean {
   const range = joined(region, adjacent);
   if (range === undefined) return false;
@@ -126,7 +129,7 @@ function joined(a: Region, b: Region): readonly [Key, Key] | undefined {
   return undefined;
 }
 
-/** What TiKV would split again at once is not merged. */
+/** Returns the reason to refuse a merge if the target is too large or TiKV would split the result again at once. */
 function sizeRefusal(config: Config, region: Region, target: Region): string | undefined {
   const { regionLimits, schedule } = config;
   const mostMib = Math.max(targetSizeMinMib, regionLimits.maxSizeMib * targetSizeFactor);
@@ -139,7 +142,7 @@ function sizeRefusal(config: Config, region: Region, target: Region): string | u
   return splitsAgain(keys, maxKeys, splitKeys, maxMergeKeys(config)) ? 'merged-too-many-keys' : undefined;
 }
 
-/** The rest of a split would be small enough to be merged once more. */
+/** Returns true if the merged Region would split and leave a remainder small enough to be merged again. */
 function splitsAgain(sum: number, most: number, split: number, merge: number): boolean {
   if (sum < most || split <= 0) return false;
   const rest = sum % split;

@@ -1,6 +1,6 @@
 /**
- * Peers that no rule needs. They go once all that rules need is healthy; until then they are insurance, and may take
- * the place of a peer that is down. Source: checker/rule_checker.go, fixOrphanPeers.
+ * Removes orphan peers, which no rule needs, once all needed peers are healthy. Until then orphans are kept as
+ * spares, and may replace a peer that is down. Source: checker/rule_checker.go, fixOrphanPeers.
  */
 import { canReplace, extraCount, isRuleSatisfied } from '../fit/region-fit';
 import { isDown, isPending, type Peer } from '../model/region';
@@ -24,11 +24,11 @@ export function fixOrphanPeers(check: RuleCheck): Attempt {
 
 interface FitHealth {
   readonly isHealthy: boolean;
-  /** The peer whose place an orphan may take. */
+  /** The peer that an orphan may replace. */
   readonly downPeer?: Peer;
 }
 
-/** Up to the first rule that is not satisfied, or has a peer that is down or lags. */
+/** Returns the health of the fit. Stops at the first rule that is unsatisfied or has a down or pending peer. */
 function fitHealth(check: RuleCheck): FitHealth {
   const { fit, region } = check;
   for (const ruleFit of fit.ruleFits) {
@@ -77,7 +77,7 @@ function takePlace(check: RuleCheck, orphan: Peer, downPeer: Peer): Attempt {
   return undefined;
 }
 
-/** With two orphans or more one that is no use goes: an unhealthy one, or what is beyond one healthy one. */
+/** Removes one of two or more orphans: an unhealthy one, or a surplus one as long as a healthy orphan remains. */
 function removeSurplus(check: RuleCheck): Attempt {
   const { fit } = check;
   const orphans = fit.orphanPeers;

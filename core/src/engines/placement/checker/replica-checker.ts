@@ -1,6 +1,6 @@
 /**
- * Repairs a Region where placement rules are off: `max-replicas` copies on stores that are up, as far apart as the
- * location labels allow. Source: tikv/pd pkg/schedule/checker/replica_checker.go.
+ * Repairs a Region if placement rules are off. The goal is `max-replicas` copies on stores that are up, as far apart
+ * as the location labels allow. Source: tikv/pd pkg/schedule/checker/replica_checker.go.
  */
 import type { Choose } from '../choice';
 import { type ClusterView, regionStores } from '../model/cluster-view';
@@ -27,7 +27,7 @@ import {
 
 const name = 'replica-checker';
 
-/** The first of five repairs that gives an operator. */
+/** Tries five repairs in order, and returns the first operator. */
 export function checkReplicas(view: ClusterView, region: Region, choose: Choose): CheckResult {
   const check = new ReplicaCheck(view, region, choose);
   return check.run();
@@ -66,7 +66,7 @@ class ReplicaCheck {
     return this.waiting === undefined ? {} : { waiting: this.waiting };
   }
 
-  /** A peer counts as down by its store's last heartbeat; how long its leader has missed it does not matter. */
+  /** Replaces a down peer. The store's last heartbeat decides, not how long the leader has missed the peer. */
   private fixDown(): Attempt {
     for (const { peerId } of this.region.downPeers) {
       const peer = peerById(this.region, peerId);
@@ -79,7 +79,7 @@ class ReplicaCheck {
     return undefined;
   }
 
-  /** Not while the Region has a learner: a repair is under way. */
+  /** Replaces a peer on a leaving store. Does nothing if the Region has a learner, which means a repair is in progress. */
   private fixOffline(): Attempt {
     if (this.region.peers.some(isLearner)) return undefined;
     for (const { storeId } of this.region.peers) {

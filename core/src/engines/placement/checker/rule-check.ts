@@ -1,4 +1,4 @@
-/** What all repairs of the rule checker share about one Region. Source: checker/rule_checker.go. */
+/** Defines the context that all repairs of the rule checker share for one Region. Source: checker/rule_checker.go. */
 import type { Choose } from '../choice';
 import { storeStateFilter } from '../filter/store-state';
 import type { RegionFit, RuleFit } from '../fit/region-fit';
@@ -11,9 +11,9 @@ import type { Order } from '../operator/build';
 import type { Waiting } from './check-result';
 import type { Selection, Strategy } from './strategy';
 
-/** What PD's rule checker remembers between Regions. */
+/** The state that PD's rule checker keeps between Regions. */
 export interface RuleCheckerMemory {
-  /** How many leaders each store was given off stores that are going. */
+  /** The number of leaders that each store has received from leaving stores. */
   readonly offlineLeaders: ReadonlyMap<number, number>;
 }
 
@@ -26,7 +26,7 @@ export interface RuleCheck {
   readonly choose: Choose;
   readonly memory: RuleCheckerMemory;
   readonly isWitnessEnabled: boolean;
-  /** What the repairs that were tried leave behind. */
+  /** The side results of the repairs that were tried. */
   readonly left: { waiting?: Waiting; offlineLeaderTo?: number };
 }
 
@@ -34,7 +34,7 @@ export const checkerName = 'rule-checker';
 
 const leaderTarget = storeStateFilter({ transferLeader: true });
 
-/** Whether a peer may lead: a full voter, on a store that takes leaders, where some rule allows one. */
+/** Returns true if a peer may lead: it is a full voter, its store accepts leaders, and a rule allows a leader there. */
 export function allowsLeader({ view, fit }: RuleCheck, peer: Peer): boolean {
   if (isLearner(peer) || peer.isWitness) return false;
   const store = view.store(peer.storeId);
@@ -69,17 +69,17 @@ export function strategyFor(
   };
 }
 
-/** The stores of the peers that fill the rule. */
+/** Returns the stores of the peers that are assigned to a rule. */
 export function storesOf({ view }: RuleCheck, { peers }: RuleFit): readonly Store[] {
   return storesOfPeers(view, peers);
 }
 
-/** The peer that a rule asks for, planned on a store. */
+/** Returns a new peer for a rule on a store. It has no id yet. */
 export function plannedPeer(storeId: number, rule: Rule, isWitness: boolean): Peer {
   return { id: 0, storeId, role: peerRoleOf(rule.role), isWitness };
 }
 
-/** The Region waits: for what passes soon, also where another of its rules has no store that would do. */
+/** Records why the Region waits. A temporary reason takes precedence over another rule's lack of a store. */
 export function noteWaiting({ left }: RuleCheck, selection: Selection): void {
   const passes = selection.kind === 'blocked' || left.waiting === 'temporary';
   left.waiting = passes ? 'temporary' : 'no-store';

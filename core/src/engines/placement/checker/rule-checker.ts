@@ -1,6 +1,6 @@
 /**
- * Repairs a Region by placement rules: peers that no rule needs first, then rule by rule. What fails for one rule does
- * not keep the next from being tried. Source: tikv/pd pkg/schedule/checker/rule_checker.go.
+ * Repairs a Region according to placement rules: orphan peers first, then rule by rule. A failure for one rule does
+ * not stop the next from being tried. Source: tikv/pd pkg/schedule/checker/rule_checker.go.
  */
 import type { Choose } from '../choice';
 import { fitRegion } from '../fit/fit-region';
@@ -34,7 +34,7 @@ export interface RuleCheckInput {
   readonly region: Region;
   readonly choose: Choose;
   readonly memory?: RuleCheckerMemory;
-  /** Where it is known already. */
+  /** The Region's fit, if the caller has already computed it. */
   readonly fit?: RegionFit;
 }
 
@@ -68,7 +68,7 @@ function firstRepair(check: RuleCheck): CheckResult['operator'] {
   return undefined;
 }
 
-/** Missing peers, then peers on stores that are gone, then wrong roles, then a better place. */
+/** Repairs one rule, in this order: missing peers, peers on down or leaving stores, wrong roles, a better location. */
 function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
   if (ruleFit.peers.length < ruleFit.rule.count) return addRulePeer(check, ruleFit, 'swap');
   for (const peer of ruleFit.peers) {
@@ -82,7 +82,7 @@ function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
   return improveLocation(check, ruleFit);
 }
 
-/** What is done for a peer that is down, or whose store is leaving; `well` where neither is so. */
+/** Returns the repair for a peer that is down or on a leaving store, or `well` if the peer needs none. */
 function fixGonePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 'well' {
   const { view, region } = check;
   const store = view.store(peer.storeId);
@@ -106,7 +106,7 @@ function fixGonePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 
   return replacePeer(check, ruleFit, peer, 'offline');
 }
 
-/** Another peer that is a witness and not down can become a full copy at once. */
+/** Returns another peer that is a witness and not down. Such a peer can become a full copy at once. */
 function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | undefined {
   return region.peers.find(
     (peer) =>
@@ -117,7 +117,7 @@ function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | u
   );
 }
 
-/** A peer on the right store in the wrong role. Source: checker/rule_checker.go, fixLooseMatchPeer. */
+/** Repairs a peer that is on the right store but has the wrong role. Source: checker/rule_checker.go, fixLooseMatchPeer. */
 function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): Attempt {
   const leads = isLeader(check.region, peer);
   if (isLearner(peer) && rule.role !== 'learner') {
@@ -135,7 +135,7 @@ function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): Attempt
   return switchWitness(check, rule, peer);
 }
 
-/** To the first peer that may lead; where that is the leader itself no operator comes of it. */
+/** Transfers the leader to the first peer that may lead. Gives no operator if that peer is already the leader. */
 function moveLeaderAway(check: RuleCheck): Attempt {
   const target = check.region.peers.find((peer) => allowsLeader(check, peer));
   if (target === undefined) return { error: 'no-new-leader' };

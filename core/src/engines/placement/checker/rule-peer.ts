@@ -1,4 +1,4 @@
-/** A peer that a rule lacks, or one that has to go from its store. Source: checker/rule_checker.go. */
+/** Adds a peer that a rule lacks, or replaces a peer that must leave its store. Source: checker/rule_checker.go. */
 import { isRuleSatisfied, type RuleFit, ruleFitOfPeer } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { isDown, isLeader, isPending, type Peer } from '../model/region';
@@ -19,8 +19,8 @@ import {
 import { selectStoreToAdd, selectStoreToFix } from './strategy';
 
 /**
- * Adds a peer. Where no store would do and `swap` is asked for, a peer of another rule that is satisfied, on a store
- * that would do, is moved away, so that the store serves this rule later.
+ * Adds a peer for a rule. If no store is suitable and `swap` is set, frees a suitable store for a later attempt by
+ * moving away a peer of another, satisfied rule.
  */
 export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | 'no-swap'): Attempt {
   const { rule } = ruleFit;
@@ -49,7 +49,7 @@ function swapFit(check: RuleCheck, ruleFit: RuleFit): Attempt {
   return undefined;
 }
 
-/** A learner on TiFlash that some rule lacks: it can still be made from the store that is leaving. */
+/** Adds a TiFlash learner that a rule lacks, while it can still be copied from the leaving store. */
 export function addMissingTiflashLearner(check: RuleCheck): Attempt {
   for (const ruleFit of check.fit.ruleFits) {
     if (ruleFit.peers.length >= ruleFit.rule.count || !isTiflashLearnerRule(ruleFit.rule)) continue;
@@ -59,7 +59,7 @@ export function addMissingTiflashLearner(check: RuleCheck): Attempt {
   return undefined;
 }
 
-/** As TiDB writes it: learners, with one constraint on the engine, and one value in it. */
+/** Returns true for a rule as TiDB writes it for TiFlash: learners, with exactly one constraint `engine in [tiflash]`. */
 function isTiflashLearnerRule({ role, labelConstraints }: Rule): boolean {
   const engines = labelConstraints.filter(({ key }) => key === 'engine');
   const [engine] = engines;
@@ -74,7 +74,7 @@ function isTiflashLearnerRule({ role, labelConstraints }: Rule): boolean {
 
 export type ReplaceStatus = 'down' | 'offline' | 'swap-fit';
 
-/** Moves a peer to another store; where it leads, the leader goes first, to a peer that has been given few so far. */
+/** Moves a peer to another store. If the peer leads, the leader first moves to the peer that has received the fewest. */
 export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, status: ReplaceStatus): Attempt {
   const { rule } = ruleFit;
   const isFast = isFastFailover(check, rule, peer, status);
@@ -103,7 +103,7 @@ export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, stat
   return attemptOf(withPriority(built, isFast ? 'urgent' : 'high'));
 }
 
-/** A witness is added at once, and made a full copy later; not where TiFlash was. */
+/** Returns true if the replacement is added as a witness first, and made a full copy later. Never true for TiFlash. */
 function isFastFailover(
   { view, isWitnessEnabled }: RuleCheck,
   rule: Rule,
@@ -115,7 +115,7 @@ function isFastFailover(
   return status === 'down' || rule.isWitness;
 }
 
-/** The first of those with the fewest leaders given; the peer that is replaced is one of them. */
+/** Returns the first eligible peer whose store has received the fewest leaders. The replaced peer is eligible too. */
 function newLeader(check: RuleCheck, replaced: Peer): Peer | undefined {
   const { region, memory } = check;
   let best: Peer | undefined;

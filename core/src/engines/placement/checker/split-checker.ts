@@ -1,11 +1,11 @@
-/** Splits a Region where labels or rules change inside it. Source: checker/split_checker.go. */
+/** Splits a Region if the labels or rules change within its key range. Source: checker/split_checker.go. */
 import type { ClusterView } from '../model/cluster-view';
 import type { Key } from '../model/key';
 import type { Region } from '../model/region';
 import { createSplitRegion } from '../operator/split-region';
 import type { CheckResult } from './check-result';
 
-/** Labels come first, since the rules of a labelled range are looked at again once it is split. */
+/** Returns a split operator. Labels come first, because the rules of a labelled range are checked again after the split. */
 export function checkSplit(view: ClusterView, region: Region): CheckResult {
   const { startKey, endKey } = region;
   const ofLabels = view.labels.splitKeys(startKey, endKey);

@@ -1,6 +1,7 @@
 /**
- * Which store takes a new copy, and which gives one up. First the place decides, whatever passes soon left aside;
- * then, among the best places alone, the load. Source: tikv/pd pkg/schedule/checker/replica_strategy.go.
+ * Chooses the store that receives a new copy, and the store that gives one up. Location decides first, ignoring
+ * temporary store states. Load then decides among the best locations. Source: tikv/pd
+ * pkg/schedule/checker/replica_strategy.go.
  */
 import type { Choose } from '../choice';
 import { keepBest, type Ranking } from '../filter/candidates';
@@ -25,15 +26,15 @@ import { targetTable } from './target-table';
 export interface Strategy {
   readonly view: ClusterView;
   readonly region: Region;
-  /** Who asks, for the trace. */
+  /** The name of the caller, for the trace. */
   readonly scope: string;
   readonly choose: Choose;
   readonly wanted: WantedLocation;
-  /** The new copy is a witness: no snapshot is sent, and the operator is urgent. */
+  /** True if the new copy is a witness: no snapshot is sent, and the operator is urgent. */
   readonly fastFailover: boolean;
 }
 
-/** A store; or none, because of something that passes, or for good. */
+/** The result of a selection: a store, `blocked` if the best stores are temporarily unavailable, or `none`. */
 export type Selection =
   | { readonly kind: 'store'; readonly id: number }
   | { readonly kind: 'blocked' }
@@ -41,10 +42,10 @@ export type Selection =
 
 const none: Selection = { kind: 'none' };
 
-/** Whether a list has an order in PD; that of all stores, or of a Region's, is a hash map's. */
+/** Whether PD iterates a list in order. It keeps all stores, and a Region's stores, in hash maps (`any`). */
 export type Order = 'ordered' | 'any';
 
-/** What keeps a store from ever taking the copy; what passes soon is looked at among the best places alone. */
+/** Returns the filters for lasting reasons to refuse a target. Temporary states are checked only for the best locations. */
 function targetFilters(
   strategy: Strategy,
   coStores: readonly Store[],
@@ -60,7 +61,7 @@ function targetFilters(
   ];
 }
 
-/** `coStores` are those that the new copy has to be apart from, and further than `old` is where that is given. */
+/** Selects the store for a new copy that is apart from `coStores`. If `old` is given, the store must be further than it. */
 export function selectStoreToAdd(strategy: Strategy, coStores: readonly Store[], old?: Store): Selection {
   const { view, region, wanted, fastFailover } = strategy;
   const floor = old === undefined ? -1 : distinctScore(wanted.locationLabels, coStores, old);
@@ -73,7 +74,7 @@ export function selectStoreToAdd(strategy: Strategy, coStores: readonly Store[],
   return store === undefined ? { kind: 'blocked' } : { kind: 'store', id: store.id };
 }
 
-/** What the table of targets finds, as PD goes about it: every refusal and every score is told. */
+/** Finds the same stores as `TargetTable`, but follows PD's steps and traces every refusal and score. */
 function findStepByStep(
   strategy: Strategy,
   coStores: readonly Store[],
@@ -91,7 +92,7 @@ function findStepByStep(
   return equals;
 }
 
-/** A store as a place for a new copy: all that refuses it, and the scores that decide between those that nothing does. */
+/** The evaluation of a store as the target of a new copy: all refusals, and the scores that rank accepted stores. */
 export interface TargetVerdict {
   readonly storeId: number;
   readonly refusals: readonly StoreRefusal[];
@@ -99,13 +100,13 @@ export interface TargetVerdict {
   readonly regionScore: number;
 }
 
-/** Every store of the cluster as `selectStoreToAdd` sees it. */
+/** Evaluates every store of the cluster as `selectStoreToAdd` does. */
 export function judgeTargets(strategy: Strategy, coStores: readonly Store[]): readonly TargetVerdict[] {
   const { view, wanted } = strategy;
   const filters = targetFilters(strategy, coStores, []);
   return view.stores.map((store) => {
     const lasting = refusals(view, filters, 'target', store);
-    // What passes soon says nothing new of a store that is gone for good.
+    // Temporary reasons add nothing for a store that already has a lasting one.
     const passing =
       lasting.length > 0 ? [] : refusals(view, [strictFilter(strategy.fastFailover)], 'target', store);
     return {
@@ -133,26 +134,26 @@ function byLoad({ config }: ClusterView, best: Ranking['best']): Ranking {
   return { name: 'region', best, score: (store) => restingRegionScore(config, store) };
 }
 
-/** For a copy on a store that is gone: the place may become worse. A store that is the only one still counts. */
+/** Selects a store to replace `old`, even in a worse location. If `old` is the only store, it still counts for distance. */
 export function selectStoreToFix(strategy: Strategy, coStores: readonly Store[], old: number): Selection {
   if (coStores.length === 0) return none;
   return selectStoreToAdd(strategy, coStores.length > 1 ? dropped(coStores, old) : coStores);
 }
 
-/** For a copy that could be further apart from the others. */
+/** Selects a store that is further from the other copies than `old` is. */
 export function selectStoreToImprove(strategy: Strategy, coStores: readonly Store[], old: number): Selection {
   const oldStore = strategy.view.store(old);
   if (coStores.length === 0 || oldStore === undefined) return none;
   return selectStoreToAdd(strategy, dropped(coStores, old), oldStore);
 }
 
-/** PD swaps the store to the front and takes the rest: where it is not there, the first is lost in its stead. */
+/** Returns the stores without `id`. If `id` is absent, the first store is dropped instead, as in PD (swap, then slice). */
 export function dropped(stores: readonly Store[], id: number): readonly Store[] {
   const at = stores.findIndex((store) => store.id === id);
   return stores.filter((_, index) => index !== Math.max(at, 0));
 }
 
-/** The store whose copy is missed least: nearest to others, then fullest. */
+/** Selects the store that gives up its copy: the nearest to the other copies, and among those the fullest. */
 export function selectStoreToRemove(
   strategy: Strategy,
   coStores: readonly Store[],
@@ -174,11 +175,11 @@ function pickFullest(strategy: Strategy, stores: readonly Store[], order: Order)
 
 export interface Removal {
   readonly storeId: number;
-  /** It cannot give up a copy just now. */
+  /** True if the store temporarily cannot give up a copy. */
   readonly isBlocked: boolean;
 }
 
-/** The same, but the place alone names the candidates: where all of them are held up, so is the move. */
+/** Selects the store that gives up its copy by location first. The result is blocked if all of the nearest stores are. */
 export function selectStoreToRemoveEvenIfBlocked(
   strategy: Strategy,
   coStores: readonly Store[],

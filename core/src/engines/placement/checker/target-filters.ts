@@ -1,21 +1,21 @@
-/** What keeps a store from a new copy, as far as it depends on the store and on what is wanted, and not on the Region. */
+/** Defines the target filters that depend only on the store and the wanted location, not on the Region. */
 import { labelConstraintFilter, specialUseFilter, storageThresholdFilter } from '../filter/simple';
 import type { StoreFilter } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { LabelConstraint } from '../model/rule';
 
-/** Where copies are wanted: a rule says it, or the configuration where rules are off. */
+/** The location requirements for copies. They come from a rule, or from the configuration if rules are off. */
 export interface WantedLocation {
   readonly locationLabels: readonly string[];
   readonly isolationLevel: string;
-  /** Where there are none not even exclusive labels count. */
+  /** If undefined, no labels are checked, not even exclusive ones. */
   readonly labelConstraints?: readonly LabelConstraint[];
 }
 
 const strictState = storeStateFilter({ moveRegion: true });
 const fastFailoverState = storeStateFilter({ moveRegion: true, allowFastFailover: true });
 
-/** What passes soon does not refuse. */
+/** A state filter that accepts temporary states. */
 export const lastingState = storeStateFilter({ moveRegion: true, allowTemporaryStates: true });
 
 export const lastingFilters: readonly StoreFilter[] = [
@@ -28,7 +28,7 @@ export function constraintFilters({ labelConstraints }: WantedLocation): readonl
   return labelConstraints === undefined ? [] : [labelConstraintFilter(labelConstraints)];
 }
 
-/** All of a store's state. A witness is sent no snapshot. */
+/** Returns the state filter that also refuses temporary states. It is looser for a witness, which needs no snapshot. */
 export function strictFilter(fastFailover: boolean): StoreFilter {
   return fastFailover ? fastFailoverState : strictState;
 }

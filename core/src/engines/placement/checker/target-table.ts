@@ -1,6 +1,6 @@
 /**
- * The stores of a view that could take a copy, with all that does not depend on the Region worked out once. It finds what
- * the filters and rankings of `strategy.ts` find, and cannot say why.
+ * Precomputes the Region-independent facts about the stores that could take a copy. The table finds the same targets
+ * as the filters and rankings of `strategy.ts`, but faster and without a trace.
  */
 
 import { mapped } from '../../../base/collections/mapped';
@@ -17,21 +17,21 @@ import { ApartTargets, type Candidate } from './apart-targets';
 import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
 
 export class TargetTable {
-  /** Those that no lasting reason refuses. */
+  /** The stores that no lasting filter refuses. */
   private readonly stores: readonly Store[];
   private readonly labels: LocationCodes;
-  /** Their locations, a row a store. */
+  /** The location codes of `stores`, one row for each store. */
   private readonly codes: Int32Array;
-  /** Their places as the isolation level sees them; nothing where there is none. */
+  /** The location of each store down to the isolation level. Undefined if there is no isolation level. */
   private readonly places: readonly string[] | undefined;
-  /** Their region scores; endless for those that cannot take the copy now. */
+  /** The region score of each store. Infinite if the store cannot take the copy now. */
   private readonly loads: Float64Array;
   private readonly apart: ApartTargets;
   private readonly hasRoom: (store: Store) => boolean;
   private readonly found: Int32Array;
-  /** By class of placement: the coarsest places of the copies that a new one is to be apart from. */
+  /** A cache for `boundOf`, keyed by the coarsest label values of the existing copies. */
   private readonly bounds = new Map<string, number>();
-  /** Positions in `stores` of those that can take the copy now, the emptiest first. */
+  /** The indexes in `stores` of the stores that can take the copy now, the emptiest first. */
   private byLoad: readonly number[] | undefined;
 
   constructor(
@@ -59,18 +59,18 @@ export class TargetTable {
       this.loads[at] = load;
       candidates.push({ store, code, load });
     }
-    // Operators of one moment use up what the store limits let in; a witness asks for nothing.
+    // Operators made at the same moment use up the store limits, so check the limit each time. A witness uses none.
     this.hasRoom = isWitness ? () => true : ({ limit }) => limit.addPeer;
     this.apart = new ApartTargets(candidates, this.hasRoom);
     this.found = new Int32Array(this.stores.length);
   }
 
   /**
-   * The stores of equal right for a new copy that is to be apart from `coStores`, and further from them than `floor`:
-   * none where all that would do are held up, nothing where there is no such store.
+   * Returns the equally good stores for a new copy whose distance from `coStores` exceeds `floor`. Returns an empty
+   * list if all of the best stores are temporarily blocked, and undefined if there is no such store.
    */
   find(region: Region, coStores: readonly Store[], floor: number): readonly Store[] | undefined {
-    // Most Regions stand as far apart as can be.
+    // Most Regions are already as far apart as possible.
     if (floor >= coStores.length * this.labels.maxScore) return undefined;
     if (this.places !== undefined && coStores.length === 0) return undefined;
     const others = mapped(coStores, (store) => this.labels.of(store));
@@ -85,7 +85,7 @@ export class TargetTable {
     return count === 0 ? undefined : this.emptiest(count);
   }
 
-  /** No store is further from `others` than this. It is the same for all Regions of a class of placement. */
+  /** Returns an upper bound of any store's distance from `others`. It depends only on their coarsest labels. */
   private boundOf(others: readonly LocationCode[]): number {
     const tops = mapped(others, (code) => code[0] ?? 0);
     const key = tops.join();
@@ -103,7 +103,7 @@ export class TargetTable {
     return bound;
   }
 
-  /** The emptiest that are this far from `others`, and can take the copy now. Most searches end at the first store. */
+  /** Returns the emptiest available stores at distance `wanted` from `others`. Most searches end at the first store. */
   private emptiestAt(wanted: number, region: Region, others: readonly LocationCode[]): readonly Store[] {
     const { loads } = this;
     this.byLoad ??= [...loads.keys()]
@@ -125,7 +125,7 @@ export class TargetTable {
     return equals;
   }
 
-  /** Puts them first in `found`, and says how many they are. */
+  /** Writes the indexes of the furthest stores to the start of `found`, and returns their number. */
   private findFurthest(
     region: Region,
     others: readonly LocationCode[],
@@ -146,7 +146,7 @@ export class TargetTable {
     return count;
   }
 
-  /** The score of a pair, as `LocationCodes` has it, without a row made for the store. */
+  /** Returns the same distance score as `LocationCodes`, but reads `codes` directly to avoid allocating a row. */
   private distance(at: number, other: LocationCode): number {
     const row = at * other.length;
     for (let level = 0; level < other.length; level++) {
@@ -163,7 +163,7 @@ export class TargetTable {
     return false;
   }
 
-  /** Of the first that were found, those that can take the copy now and have the lowest score. */
+  /** Returns the stores with the lowest score among the first `count` of `found` that can take the copy now. */
   private emptiest(count: number): readonly Store[] {
     let least = Number.POSITIVE_INFINITY;
     let equals: Store[] = [];
@@ -181,7 +181,7 @@ export class TargetTable {
   }
 }
 
-/** A level that is no location label counts as the coarsest. */
+/** Returns a store's location down to the isolation level. A level that is not a location label counts as the coarsest. */
 const isolatedPlace = rememberedPair(
   ({ locationLabels, isolationLevel }: WantedLocation, labels: readonly StoreLabel[]): string =>
     isolationKey(valuesOf(locationLabels, labels), Math.max(locationLabels.indexOf(isolationLevel), 0)),
@@ -194,7 +194,7 @@ const witnessTables = rememberedPair(
   (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, true),
 );
 
-/** Made once for a view and a rule. */
+/** Returns the table for a view and a rule. The result is cached. */
 export function targetTable(view: ClusterView, wanted: WantedLocation, isWitness: boolean): TargetTable {
   return isWitness ? witnessTables(view, wanted) : tables(view, wanted);
 }

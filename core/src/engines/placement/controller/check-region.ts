@@ -1,6 +1,6 @@
 /**
- * What PD does for a Region that its patrol comes to: one checker after the other, until one has something to do.
- * Source: tikv/pd pkg/schedule/checker/checker_controller.go.
+ * Checks one Region as PD's patrol does: runs the checkers in order until one returns an operator. Source: tikv/pd
+ * pkg/schedule/checker/checker_controller.go.
  */
 import type { CheckResult, Waiting } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
@@ -21,15 +21,15 @@ export interface RegionCheck {
   readonly region: Region;
   readonly neighbours: AdjacentRegions;
   readonly choose: Choose;
-  /** Running operators by the kind that a limit counts. */
+  /** Returns the number of running operators of a kind, for the schedule limits. */
   readonly running: (kind: OperatorKind) => number;
   readonly memory: { readonly merge: MergeMemory; readonly rules?: RuleCheckerMemory };
 }
 
 export interface RegionCheckResult {
-  /** Two for a merge, else one at the most. */
+  /** Two operators for a merge, otherwise at most one. */
   readonly operators: readonly Operator[];
-  /** The Region is looked at again soon: the limit is reached, or what holds it up passes. */
+  /** Why the Region could not be repaired now, if it could not. */
   readonly waiting?: Waiting | 'replica-limit';
   readonly offlineLeaderTo?: number;
 }
@@ -57,7 +57,7 @@ function repairOf({ view, region, choose, running, memory }: RegionCheck): Regio
   return resultOf(checkReplicas(view, region, choose));
 }
 
-/** Field by field: a rest pattern takes V8 as long as the fit of the Region. */
+/** Converts a checker's result. Copies field by field, because in V8 a rest pattern costs as much as fitting the Region. */
 function resultOf({ operator, waiting, offlineLeaderTo }: CheckResult): RegionCheckResult {
   const operators = operator === undefined ? [] : [operator];
   if (waiting === undefined && offlineLeaderTo === undefined) return { operators };

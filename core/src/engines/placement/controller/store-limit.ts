@@ -1,4 +1,4 @@
-/** Peers a minute; TiFlash is given twice as many. */
+/** The default store limits, in peers per minute. */
 export const defaultPeersPerMinute = { tikv: 15, tiflash: 30 } as const;
 
 const tokensPerRegion = 1000;
@@ -6,16 +6,16 @@ const tokensPerSmallRegion = 200;
 const smallRegionMib = 20;
 const emptyRegionMib = 1;
 
-/** From here on, and at 0, there is no limit; draining a store that is removed uses it. */
+/** A store limit of at least this value, or of 0, means no limit. PD sets it to drain a store that is being removed. */
 export const unlimitedPeersPerMinute = 1e8;
 
-/** What moving a Region costs: hardly anything for a small one, nothing for an empty one. */
+/** Returns the store-limit tokens that moving a Region costs: fewer for a small Region, and none for an empty one. */
 export function limitCost(regionSizeMib: number): number {
   if (regionSizeMib <= emptyRegionMib) return 0;
   return regionSizeMib <= smallRegionMib ? tokensPerSmallRegion : tokensPerRegion;
 }
 
-/** A removal from a store that is down costs no more than that of a small Region. */
+/** Returns the tokens that removing a peer costs. On a down store it costs at most as much as a small Region. */
 export function removalCost(regionSizeMib: number, isDownStore: boolean): number {
   return isDownStore ? Math.min(limitCost(regionSizeMib), tokensPerSmallRegion) : limitCost(regionSizeMib);
 }

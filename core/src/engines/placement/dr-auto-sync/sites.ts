@@ -1,5 +1,5 @@
 /**
- * The two sites as PD sees them: which stores are there, and which voters are left for certain.
+ * Evaluates the two sites of DR auto-sync as PD does: which stores are up, and how many voters certainly remain.
  * Source: tikv/pd pkg/replication/replication_mode.go, checkStoreStatus and tickUpdateState.
  */
 import { majority } from '../../../base/facts/majority';
@@ -11,7 +11,7 @@ import { labelValue } from '../store/label';
 import { downTimeMs } from '../store/state';
 import type { DrAutoSyncConfig } from './status';
 
-/** In the order of the ids. */
+/** The stores of one site, ordered by id. */
 export interface Site {
   readonly up: readonly Store[];
   readonly down: readonly Store[];
@@ -22,7 +22,7 @@ export interface Sites {
   readonly dr: Site;
 }
 
-/** The value of the label is compared exactly; a store with another value, or none, counts for no site. */
+/** Groups the stores by site. Label values are compared exactly; a store with another value, or none, is in neither site. */
 export function sitesOf(stores: readonly Store[], config: DrAutoSyncConfig, nowMs: number): Sites {
   const known = stores.filter(({ nodeState }) => nodeState !== 'Removed').sort((a, b) => a.id - b.id);
   const isDown = (store: Store) => downTimeMs(store, nowMs) >= config.waitStoreTimeoutMs;
@@ -34,15 +34,15 @@ export function sitesOf(stores: readonly Store[], config: DrAutoSyncConfig, nowM
 }
 
 export interface Voters {
-  /** Every Region has a voter in each site. */
+  /** True if every Region has a voter in each site. */
   readonly canSync: boolean;
-  /** Every Region has a majority of its voters; without it no state helps. */
+  /** True if every Region has a majority of its voters. Without a majority, no change of state helps. */
   readonly hasMajority: boolean;
 }
 
 export interface DrQuestion {
   readonly config: DrAutoSyncConfig;
-  /** All that are configured, those that others override among them. */
+  /** All configured rules, including overridden ones. */
   readonly rules: readonly Rule[];
   readonly profile: Profile;
 }
@@ -53,7 +53,7 @@ export function votersOf(sites: Sites, question: DrQuestion): Voters {
     : votersByCounts(sites, question.config);
 }
 
-/** Only rules over the whole key space count, and no learners; `primary-replicas` and `dr-replicas` do not. */
+/** Counts the voters of the rules that cover the whole key space. Ignores `primary-replicas` and `dr-replicas`. */
 function votersByRules({ primary, dr }: Sites, rules: readonly Rule[]): Voters {
   const voting = rules.filter(
     ({ startKey, endKey, role }) => startKey === '' && endKey === '' && role !== 'learner',
@@ -70,14 +70,14 @@ function votersByRules({ primary, dr }: Sites, rules: readonly Rule[]): Voters {
   };
 }
 
-/** The voters of a rule that a site has even where each store that is down held one. */
+/** Returns the number of a rule's voters that remain in a site if each down store held one. */
 function votersLeft({ count, labelConstraints }: Rule, { up, down }: Site): number {
   const matching = (stores: readonly Store[]) =>
     stores.filter((store) => matchesConstraints(store, labelConstraints)).length;
   return Math.min(matching(up), Math.max(0, count - matching(down)));
 }
 
-/** As before PD looked at rules; a store that holds learners alone is left out. */
+/** Counts the voters by the configured replica counts, as older PD versions do. Ignores stores that hold only learners. */
 function votersByCounts(sites: Sites, { primaryReplicas, drReplicas }: DrAutoSyncConfig): Voters {
   const votes = ({ regionCount, learnerCount }: Store) => regionCount !== learnerCount;
   const count = ({ up, down }: Site) => ({ up: up.filter(votes).length, down: down.filter(votes).length });

@@ -2,9 +2,9 @@ export type DrState = 'sync' | 'async_wait' | 'async' | 'sync_recover';
 
 export interface DrStatus {
   readonly state: DrState;
-  /** New with every switch; stores and Regions confirm it. PD draws it from its ids, here it counts. */
+  /** Changes with every switch; stores and Regions confirm it. PD uses its id allocator, and this model uses a counter. */
   readonly stateId: number;
-  /** The stores that serve alone while the state is `async_wait` or `async`, ascending. */
+  /** The ids of the stores that serve alone in the states `async_wait` and `async`, ascending. */
   readonly availableStores: readonly number[];
   readonly asyncStartMs: number | null;
 }
@@ -14,9 +14,9 @@ export interface DrAutoSyncConfig {
   readonly primary: string;
   readonly dr: string;
   readonly waitStoreTimeoutMs: number;
-  /** `async` lasts at least so long, even where the DR site is back. */
+  /** The minimum duration of `async`, even if the DR site is back. */
   readonly waitRecoverTimeoutMs: number;
-  /** What versions look at that do not count by rules. */
+  /** The replica counts of the sites. Only versions that do not count by rules use them. */
   readonly primaryReplicas: number;
   readonly drReplicas: number;
 }
@@ -31,13 +31,13 @@ export const defaultDrAutoSync: DrAutoSyncConfig = {
   drReplicas: 0,
 };
 
-/** PD waits after it became leader, so that stores can report; then it looks in this interval. */
+/** The delay of PD's first check after it becomes leader, so that stores can report, and the interval of later checks. */
 export const drTimes = { firstLookMs: 60_000, lookMs: 500 } as const;
 
-/** A cluster that has had the mode from the start. */
+/** The initial status of a cluster that has used DR auto-sync from the start. */
 export const firstDrStatus: DrStatus = switched({ stateId: 0 }, 'sync');
 
-/** The status after a switch: what belongs to the state before is forgotten. */
+/** Returns the status after a switch to `state`. Resets the fields of the previous state. */
 export function switched(
   { stateId }: Pick<DrStatus, 'stateId'>,
   state: DrState,

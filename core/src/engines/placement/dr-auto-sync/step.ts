@@ -1,6 +1,6 @@
 /**
- * The state of DR auto-sync at PD's next look. What the stores and Regions make of it is not PD's.
- * Source: tikv/pd pkg/replication/replication_mode.go, tickUpdateState.
+ * Implements PD's state machine for DR auto-sync. It does not model how stores and Regions react to a state. Source:
+ * tikv/pd pkg/replication/replication_mode.go, tickUpdateState.
  */
 import type { Store } from '../model/store';
 import { type DrQuestion, sitesOf, type Voters, votersOf } from './sites';
@@ -9,16 +9,16 @@ import { type DrState, type DrStatus, switched } from './status';
 export interface DrInput extends DrQuestion {
   readonly nowMs: number;
   readonly stores: readonly Store[];
-  /** By store: the state that its heartbeats say it works in. */
+  /** The state that each store reports in its heartbeats, by store id. */
   readonly confirmed: ReadonlyMap<number, { readonly state: DrState; readonly stateId: number }>;
-  /** Every Region has reported, under the present state, that its log is committed in both sites. Only `sync_recover` asks. */
+  /** True if every Region has reported, in this state, that its log is committed in both sites. Used by `sync_recover`. */
   readonly areRegionsInSync: boolean;
 }
 
 interface Look extends Voters {
   readonly status: DrStatus;
   readonly input: DrInput;
-  /** Stores of the primary that are up, ascending. */
+  /** The ids of the primary site's stores that are up, ascending. */
   readonly available: readonly number[];
 }
 
@@ -33,7 +33,7 @@ const steps: Readonly<Record<DrState, (look: Look) => DrStatus>> = {
   // Without a majority, asynchronous replication would not help.
   sync: ({ status, canSync, hasMajority, available }) =>
     canSync || !hasMajority ? status : switched(status, 'async_wait', { availableStores: available }),
-  // Writes wait until every store that is to go on has confirmed the state.
+  // Writes wait until every store that keeps serving has confirmed the state.
   async_wait: (look) => {
     const { status, canSync, available } = look;
     if (canSync) return switched(status, 'sync');
@@ -58,7 +58,7 @@ function toAsync({ status, available, input }: Look): DrStatus {
   return switched(status, 'async', { availableStores: available, asyncStartMs: input.nowMs });
 }
 
-/** Every store that is up in the primary works in the state that PD is in. Where none is up, nobody is waited for. */
+/** Returns true if every store that is up in the primary site has confirmed PD's state, or if none is up. */
 function haveConfirmed({ status, available, input }: Look): boolean {
   return available.every((id) => {
     const found = input.confirmed.get(id);

@@ -1,4 +1,4 @@
-/** Why a Region's peers are where they are, what PD would do about it, and why a store does not get one. */
+/** Explains why a Region's peers are where they are, what PD would do next, and why a store is not chosen. */
 
 import { noMemory, type RuleCheck, storesOf, strategyFor } from '../checker/rule-check';
 import { dropped, judgeTargets, type Strategy, type TargetVerdict } from '../checker/strategy';
@@ -15,25 +15,25 @@ import { downTimeMs, isUp } from '../store/state';
 import type { TraceEntry } from '../trace';
 
 export interface RegionExplanation {
-  /** Nothing where placement rules are off. */
+  /** Undefined if placement rules are off. */
   readonly fit: RegionFit | undefined;
-  /** The operators of equal right, PD makes one of them; none where it leaves the Region as it is. */
+  /** The equally valid operators, of which PD creates one. Empty if PD leaves the Region unchanged. */
   readonly operators: readonly Operator[];
   readonly waiting: RegionCheckResult['waiting'];
-  /** How the checkers came to it. */
+  /** The steps that the checkers took. */
   readonly trace: readonly TraceEntry[];
-  /** Every store as a place for one copy more, for each rule; for the replication settings where rules are off. */
+  /** Every store evaluated as a target, for each rule, or for the replication settings if rules are off. */
   readonly targets: readonly RuleTargets[];
 }
 
 export interface RuleTargets {
   readonly rule: Rule | undefined;
-  /** The store of a peer that has to go: the place is sought for its successor. */
+  /** The store of a peer that must be replaced. If set, the stores are evaluated as targets for its replacement. */
   readonly replaces: number | undefined;
   readonly stores: readonly TargetVerdict[];
 }
 
-/** What the patrol would do with the Region now, no operator running and its neighbours out of sight. */
+/** Returns what PD's patrol would do with the Region now, assuming no running operators and no adjacent Regions. */
 export function patrolRegion(view: ClusterView, region: Region, choose: Choose): RegionCheckResult {
   return checkRegion({
     view,
@@ -45,7 +45,7 @@ export function patrolRegion(view: ClusterView, region: Region, choose: Choose):
   });
 }
 
-/** The same with the reasons for it. */
+/** Returns what PD's patrol would do with the Region, together with the reasons. */
 export function explainRegion(view: ClusterView, region: Region): RegionExplanation {
   const trace: TraceEntry[] = [];
   const heard = tracedView(view, (entry) => trace.push(entry));
@@ -83,12 +83,12 @@ function byRule(view: ClusterView, region: Region, fit: RegionFit): readonly Rul
   }));
 }
 
-/** For a peer that is missing. */
+/** Evaluates the stores as targets for a missing peer. */
 function judgedFor(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
   return { replaces: undefined, stores: judgeTargets(strategy, stores) };
 }
 
-/** In place of the first peer that has to go: its successor is kept apart from the others. */
+/** Evaluates the stores as targets for replacing the first peer that must go, apart from the remaining peers. */
 function judgedInstead(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
   const { view, region } = strategy;
   const gone = stores.find(({ id }) => hasToGo(view, region, id))?.id;
@@ -96,7 +96,7 @@ function judgedInstead(strategy: Strategy, stores: readonly Store[]): Omit<RuleT
   return { replaces: gone, stores: judgeTargets(strategy, coStores) };
 }
 
-/** Down for so long that PD replaces the peer, or on a store that is leaving. */
+/** Returns true if PD replaces the peer on a store, because the store has been down long enough or is leaving. */
 export function hasToGo(view: ClusterView, region: Region, storeId: number): boolean {
   const store = view.store(storeId);
   const peer = peerOnStore(region, storeId);

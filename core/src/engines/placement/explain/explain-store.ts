@@ -1,4 +1,4 @@
-/** What PD would have a store do, and what keeps it from the rest. */
+/** Explains whether a store can give and take leaders and Regions, and what prevents it. */
 import { specialUseFilter, storageThresholdFilter } from '../filter/simple';
 import { refusals, type StoreFilter, type StoreRefusal } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
@@ -7,7 +7,7 @@ import type { Store } from '../model/store';
 import { leaderScore } from '../score/leader';
 import { regionScore } from '../score/region';
 
-/** Empty lists where nothing is in the way. */
+/** A store's scores, and the refusals for each kind of move. A list is empty if the move is allowed. */
 export interface StoreExplanation {
   readonly leaderScore: number;
   readonly regionScore: number;

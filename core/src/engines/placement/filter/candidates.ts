@@ -1,4 +1,4 @@
-/** The best of a list by a score, all that tie, in the order of the list. Source: filter/candidates.go. */
+/** Selects the best stores by a score, keeping ties in list order. Source: filter/candidates.go. */
 import type { Store } from '../model/store';
 import type { Trace, TraceEntry } from '../trace';
 
@@ -11,7 +11,7 @@ export interface Ranking {
   readonly score: (store: Store) => number;
 }
 
-/** All stores with the best score. With one store or none nothing is computed, unless somebody listens. */
+/** Returns all stores with the best score. Skips scoring for fewer than two stores, unless a trace is recorded. */
 export function keepBest(
   stores: readonly Store[],
   { name, best, score }: Ranking,

@@ -1,12 +1,13 @@
-/** The isolation level, which keeps copies apart whatever the scores say. Source: filters.go, isolationFilter. */
+/** Enforces the isolation level, which keeps copies apart regardless of scores. Source: filters.go, isolationFilter. */
 import { isolationKey } from '../location';
 import type { Store } from '../model/store';
 import { locationOf } from '../store/label';
 import { anySource, type StoreFilter } from './store-filter';
 
 /**
- * Refuses a target whose values down to the isolation level are those of a store that has a copy. A level that is no
- * location label counts as the coarsest. Where no store has a copy every target is refused, as in PD.
+ * Returns a filter that refuses a target whose labels down to the isolation level equal those of a store with a copy.
+ * A level that is not a location label counts as the coarsest. If no store has a copy, it refuses every target, as in
+ * PD.
  */
 export function isolationFilter(
   isolationLevel: string,
@@ -18,7 +19,7 @@ export function isolationFilter(
   return isolationTupleFilter(locationLabels, tuples);
 }
 
-/** The same where the values that are taken are known. */
+/** Returns the isolation filter for label values that are already known to be taken. */
 export function isolationTupleFilter(
   locationLabels: readonly string[],
   taken: readonly (readonly string[])[],

@@ -1,11 +1,11 @@
-/** Whether a target keeps the copies at least as far apart. Source: filters.go, distinctScoreFilter. */
+/** Checks that a target keeps the copies at least as far apart as the source. Source: filters.go, distinctScoreFilter. */
 import type { Store } from '../model/store';
 import { distinctScore } from '../score/distinct';
 import { anySource, type StoreFilter } from './store-filter';
 
 export type LocationPolicy = 'safeguard' | 'improve';
 
-/** `safeguard`: not worse than the source; `improve`: better than it. */
+/** Returns a filter that requires a location no worse than the source's (`safeguard`) or a better one (`improve`). */
 export function locationFilter(
   policy: LocationPolicy,
   labels: readonly string[],
@@ -16,7 +16,7 @@ export function locationFilter(
   return locationFloorFilter(policy, labels, others, distinctScore(labels, others, source));
 }
 
-/** The same where the score to keep is known. */
+/** Returns the location filter for a source whose score, `floor`, is already known. */
 export function locationFloorFilter(
   policy: LocationPolicy,
   labels: readonly string[],

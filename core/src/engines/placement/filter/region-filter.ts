@@ -1,4 +1,4 @@
-/** What keeps a Region from being moved by a scheduler. Source: tikv/pd pkg/schedule/filter/region_filters.go. */
+/** Defines the filters that stop schedulers from moving a Region. Source: tikv/pd pkg/schedule/filter/region_filters.go. */
 
 import { fitRegion } from '../fit/fit-region';
 import { isRegionSatisfied } from '../fit/region-fit';
@@ -12,7 +12,7 @@ export interface RegionFilter {
   readonly select: (view: ClusterView, region: Region) => Refusal;
 }
 
-/** A Region of this size or less is empty to PD. */
+/** PD treats a Region of this size or less as empty. */
 export const emptyRegionSizeMib = 1;
 
 export const regionPendingFilter: RegionFilter = {
@@ -30,14 +30,14 @@ export const regionReplicatedFilter: RegionFilter = {
   select: (view, region) => (isReplicated(view, region) ? undefined : 'region-not-replicated'),
 };
 
-/** Rules: every one satisfied and no orphan. Without rules: no learner and as many peers as wanted. */
+/** Returns true if all rules are satisfied without orphans or, if rules are off, there are `max-replicas` voters only. */
 export function isReplicated(view: ClusterView, region: Region): boolean {
   const { enablePlacementRules, maxReplicas } = view.config.replication;
   if (enablePlacementRules) return isRegionSatisfied(fitRegion(view, region));
   return !region.peers.some(isLearner) && region.peers.length === maxReplicas;
 }
 
-/** A young cluster moves empty Regions too. */
+/** Returns a filter that refuses empty Regions, unless the cluster is new and has few Regions. */
 export function regionEmptyFilter(clusterRegionCount: number): RegionFilter {
   return {
     name: 'region-empty',
@@ -56,7 +56,7 @@ export function regionWitnessFilter(storeId: number): RegionFilter {
   };
 }
 
-/** The leader's store sends the snapshot: it has to have room for it and not be busy. */
+/** Refuses a Region whose leader's store, which sends the snapshot, is busy or at its limit for sending snapshots. */
 export const snapshotSenderFilter: RegionFilter = {
   name: 'snapshot-sender',
   select: (view, { leader }) => {
@@ -65,7 +65,7 @@ export const snapshotSenderFilter: RegionFilter = {
   },
 };
 
-/** The first filter that refuses. */
+/** Returns the code of the first filter that refuses the Region, or undefined. */
 export function regionRefusal(view: ClusterView, region: Region, filters: readonly RegionFilter[]): Refusal {
   for (const { select } of filters) {
     const code = select(view, region);

@@ -1,4 +1,4 @@
-/** Whether a target keeps the rules as well as the source does. Source: filters.go, ruleFitFilter and its kin. */
+/** Checks that a target fits the rules as well as the source does. Source: filters.go, ruleFitFilter and related filters. */
 import { fitRegion } from '../fit/fit-region';
 import { canReplace, type RegionFit, replaceableBy, replacedScore, ruleFitOfStore } from '../fit/region-fit';
 import { type ClusterView, regionStores } from '../model/cluster-view';
@@ -8,7 +8,7 @@ import type { Figures } from '../trace';
 import { locationFilter } from './location';
 import { anySource, type StoreFilter } from './store-filter';
 
-/** For moving a peer. */
+/** Returns the filter for moving a peer from the store `source`. */
 export function ruleFitFilter(fit: RegionFit, source: number): StoreFilter {
   const canTake = replaceableBy(fit, source);
   return {
@@ -19,7 +19,7 @@ export function ruleFitFilter(fit: RegionFit, source: number): StoreFilter {
   };
 }
 
-/** For moving the leader: to a peer that is there and no witness, unless a peer may be moved with it. */
+/** Returns the filter for moving the leader. The target needs a peer that is not a witness, or none if `allowMoveLeader`. */
 export function ruleLeaderFitFilter(
   region: Region,
   fit: RegionFit,
@@ -38,7 +38,7 @@ export function ruleLeaderFitFilter(
   };
 }
 
-/** Rules where they are on, else the location labels of the configuration. */
+/** Returns the filter that protects placement: by rules if they are on, otherwise by the configured location labels. */
 export function placementSafeguard(
   view: ClusterView,
   region: Region,
@@ -51,7 +51,7 @@ export function placementSafeguard(
     : locationFilter('safeguard', locationLabels, regionStores(view, region), source);
 }
 
-/** Nothing where rules are off. */
+/** Returns the filters that protect the placement of the leader. The list is empty if rules are off. */
 export function leaderSafeguard(
   view: ClusterView,
   region: Region,

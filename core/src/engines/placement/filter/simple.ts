@@ -1,4 +1,4 @@
-/** The filters that are a line or two each. Source: tikv/pd pkg/schedule/filter/filters.go. */
+/** Defines the small store filters. Source: tikv/pd pkg/schedule/filter/filters.go. */
 import { matchesConstraint, matchesConstraints } from '../label-constraint';
 import { mismatchOf } from '../label-mismatch';
 import type { LabelConstraint } from '../model/rule';
@@ -8,7 +8,7 @@ import { isLowSpace } from '../store/state';
 import type { Figures } from '../trace';
 import { anySource, type StoreFilter } from './store-filter';
 
-/** Keeps out what has a copy already. */
+/** Returns a filter that refuses the given stores, such as those that already have a copy. */
 export function excludedFilter(sources: ReadonlySet<number>, targets: ReadonlySet<number>): StoreFilter {
   return {
     name: 'excluded',
@@ -30,7 +30,7 @@ export const storageThresholdFilter: StoreFilter = {
   figures: ({ config }, store) => spaceFigures(store, config.schedule.lowSpaceRatio),
 };
 
-/** Where leaders are being evicted no hot Region is sent. */
+/** Refuses a target for a hot Region if the store's leaders are being evicted. */
 export const hotTargetFilter: StoreFilter = {
   name: 'hot-region-evicted-target',
   source: anySource,
@@ -44,13 +44,13 @@ export const hotTargetFilter: StoreFilter = {
 export const specialUseKey = 'specialUse';
 const specialUses: readonly string[] = ['hotRegion', 'reserved'];
 
-/** Keeps stores of a special use for those who name it; what is low on space may be emptied by anyone. */
+/** Returns a filter that refuses stores with a special use other than `allowed`. A store low on space may be a source. */
 export function specialUseFilter(...allowed: readonly string[]): StoreFilter {
   const values = specialUses.filter((use) => !allowed.includes(use));
   return constraintRefusingFilter({ key: specialUseKey, op: 'in', values });
 }
 
-/** The same with the constraint that refuses. */
+/** Returns the special-use filter that refuses the stores that match `constraint`. */
 export function constraintRefusingFilter(constraint: LabelConstraint): StoreFilter {
   const special = (store: Store) => matchesConstraint(store, constraint);
   return {
@@ -62,7 +62,7 @@ export function constraintRefusingFilter(constraint: LabelConstraint): StoreFilt
   };
 }
 
-/** The constraints of a rule; exclusive labels count. */
+/** Returns a filter for a rule's label constraints. It also checks exclusive labels. */
 export function labelConstraintFilter(constraints: readonly LabelConstraint[]): StoreFilter {
   const refuse = (store: Store) => (matchesConstraints(store, constraints) ? undefined : 'label-constraint');
   return {
@@ -77,13 +77,13 @@ export function labelConstraintFilter(constraints: readonly LabelConstraint[]): 
   };
 }
 
-/** The label that alone keeps the store out, if one does. */
+/** Returns the exclusive label that excludes the store, if there is one. */
 function exclusiveFigure(store: Store, constraints: readonly LabelConstraint[]): Figures {
   const mismatch = mismatchOf(store, constraints);
   return mismatch?.kind === 'exclusive' ? { exclusive: `${mismatch.key}=${mismatch.value}` } : {};
 }
 
-/** Only stores whose engine matches; exclusive labels do not count. */
+/** Returns a filter that accepts only stores whose engine matches. It ignores exclusive labels. */
 export function engineFilter(constraint: LabelConstraint): StoreFilter {
   const refuse = (store: Store) => (matchesConstraint(store, constraint) ? undefined : 'engine');
   return {

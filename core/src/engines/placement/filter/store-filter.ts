@@ -1,6 +1,6 @@
 /**
- * What keeps a store from being the source or the target of a move. A filter answers with a code alone; the figures
- * behind it are made only where somebody listens.
+ * Defines store filters, which refuse a store as the source or the target of a move. A filter returns only a code.
+ * The figures behind the code are computed only for a trace or an explanation.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
@@ -10,13 +10,13 @@ export type Refusal = RefusalCode | undefined;
 
 export interface StoreFilter {
   readonly name: string;
-  /** Nothing where the store may be a source. */
+  /** Returns undefined if the store may be a source. */
   readonly source: (view: ClusterView, store: Store) => Refusal;
   readonly target: (view: ClusterView, store: Store) => Refusal;
   readonly figures?: (view: ClusterView, store: Store, code: RefusalCode) => Figures;
 }
 
-/** For the filters that look at targets alone. */
+/** Accepts every source, for filters that check only targets. */
 export const anySource = (): Refusal => undefined;
 
 export function passes(
@@ -43,7 +43,7 @@ export function passes(
   return true;
 }
 
-/** The stores that pass every filter, in their order. */
+/** Returns the stores that pass every filter, in their original order. */
 export function selectStores(
   view: ClusterView,
   stores: readonly Store[],
@@ -60,7 +60,7 @@ export interface StoreRefusal {
   readonly figures: Figures;
 }
 
-/** Every filter that refuses, not the first alone: for who asks why. */
+/** Returns the refusals of all filters, not only the first, for explanations. */
 export function refusals(
   view: ClusterView,
   filters: readonly StoreFilter[],

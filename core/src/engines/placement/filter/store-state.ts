@@ -1,6 +1,6 @@
 /**
- * The state of a store as PD's schedulers and checkers see it: a table of conditions for each use, tried in order,
- * of which the first that holds refuses. Source: tikv/pd pkg/schedule/filter/filters.go, StoreStateFilter.
+ * Filters stores by their state, as PD's schedulers and checkers do. Each use has an ordered list of conditions, and
+ * the first true condition refuses the store. Source: tikv/pd pkg/schedule/filter/filters.go, StoreStateFilter.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
@@ -12,9 +12,9 @@ export interface StateUse {
   readonly transferLeader?: boolean;
   readonly moveRegion?: boolean;
   readonly scatterRegion?: boolean;
-  /** A witness is added, for which no snapshot is sent. */
+  /** True if the new peer is a witness, which needs no snapshot. */
   readonly allowFastFailover?: boolean;
-  /** What is expected to pass soon does not refuse. */
+  /** True if temporary states, such as a busy store, are accepted. */
   readonly allowTemporaryStates?: boolean;
 }
 
@@ -59,7 +59,7 @@ const conditions = {
 
 type StateCode = keyof typeof conditions;
 
-/** Whether what refuses is expected to pass soon. */
+/** Returns true if the reason for a refusal is expected to pass soon. */
 export function isTemporary(code: RefusalCode): boolean {
   return code in conditions && conditions[code as StateCode].isTemporary;
 }
@@ -69,7 +69,7 @@ function isPaused(store: Store, direction: 'in' | 'out', byDirection: boolean): 
   return direction === 'in' ? store.pauseLeaderIn : store.pauseLeaderOut;
 }
 
-/** A label of the store, key and value exactly, is in the label property `reject-leader`. */
+/** Returns true if a label of the store exactly matches an entry of the label property `reject-leader`. */
 function rejectsLeader({ config }: ClusterView, store: Store): boolean {
   const rejecting = config.labelProperty['reject-leader'] ?? [];
   if (rejecting.length === 0) return false;
@@ -80,7 +80,7 @@ function rejectsLeader({ config }: ClusterView, store: Store): boolean {
 
 const goneOrAway: readonly StateCode[] = ['removed', 'removing', 'down', 'disconnected', 'busy'];
 
-/** The table: what is looked at, in this order. */
+/** The conditions that are checked for each use, in order. */
 const uses = {
   leaderSource: ['removed', 'down', 'leader-out-paused', 'disconnected'],
   regionSource: ['busy', 'remove-limit', 'too-many-snapshots'],
@@ -160,7 +160,7 @@ function stateFigures(view: ClusterView, store: Store, code: RefusalCode): Figur
   }
 }
 
-/** evict-leader alone pauses the way in, and grant-leader alone the way out. */
+/** Returns the schedulers that paused transfers: only evict-leader pauses incoming ones, and only grant-leader outgoing. */
 function pausedBy({ pauseLeaderIn, pauseLeaderOut }: Store): string {
   const evicting = pauseLeaderIn ? ['evict-leader-scheduler'] : [];
   return [...evicting, ...(pauseLeaderOut ? ['grant-leader-scheduler'] : [])].join(', ');

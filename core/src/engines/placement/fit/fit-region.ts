@@ -1,6 +1,6 @@
 /**
- * The best way to give a Region's peers to its rules, as PD finds it.
- * Source: tikv/pd pkg/schedule/placement/fit.go, fitRegion.
+ * Finds the "fit" of a Region: the best assignment of its peers to its rules, as PD computes it. Source: tikv/pd
+ * pkg/schedule/placement/fit.go, fitRegion.
  */
 import { mapped } from '../../../base/collections/mapped';
 import { matchesConstraints } from '../label-constraint';
@@ -12,7 +12,7 @@ import type { Store } from '../model/store';
 import { FitSearch } from './fit-search';
 import type { RegionFit, RuleFit } from './region-fit';
 
-/** The fit to the rules that apply to the Region; without a rule all peers are orphans. */
+/** Returns the fit of a Region to the rules that apply to it. If no rule applies, all peers are orphans. */
 export function fitRegion(view: ClusterView, region: Region): RegionFit {
   const rules = view.rules.rulesFor(region.startKey, region.endKey);
   return fitPeers({
@@ -25,16 +25,16 @@ export function fitRegion(view: ClusterView, region: Region): RegionFit {
 
 export interface FitInput {
   readonly region: Region;
-  /** Those that apply, in order. */
+  /** The rules that apply to the Region, in order. */
   readonly rules: readonly Rule[];
-  /** Those of the Region's peers that PD knows. */
+  /** The stores of the Region's peers, if PD knows them. */
   readonly stores: readonly Store[];
   readonly supportsWitness: boolean;
 }
 
 type MaybeStore = Store | undefined;
 
-/** Its arrays serve one fit after the other. */
+/** One shared search, so that every fit reuses its arrays. */
 const search = new FitSearch();
 
 export function fitPeers({ region, rules, stores, supportsWitness }: FitInput): RegionFit {
@@ -55,7 +55,7 @@ export function fitPeers({ region, rules, stores, supportsWitness }: FitInput): 
   return { ruleFits, orphanPeers, regionStores: stores };
 }
 
-/** A Region's stores mostly come in the order of its peers. */
+/** Returns the store of each peer. It checks the same index first, because the two lists are usually in the same order. */
 function storesOf(peers: readonly Peer[], stores: readonly Store[]): readonly MaybeStore[] {
   const found: MaybeStore[] = [];
   for (let at = 0; at < peers.length; at++) {
@@ -66,7 +66,7 @@ function storesOf(peers: readonly Peer[], stores: readonly Store[]): readonly Ma
   return found;
 }
 
-/** Peers that are down or pending last, so that healthy ones are chosen; then by id. */
+/** Returns the peers sorted by health and then by id, so that healthy peers are chosen before pending or down ones. */
 function sortedPeers(region: Region): readonly Peer[] {
   const { peers, pendingPeers, downPeers } = region;
   const isWell = pendingPeers.length === 0 && downPeers.length === 0;
@@ -75,7 +75,7 @@ function sortedPeers(region: Region): readonly Peer[] {
     if (isDown(region, peer)) return 0;
     return isPending(region, peer) ? 1 : 2;
   };
-  // By insertion: for so few, `sort` takes longer to start than this takes to end.
+  // Insertion sort is faster than `sort` for so few elements.
   const sorted = peers.slice();
   for (let next = 1; next < sorted.length; next++) {
     for (let at = next; at > 0; at--) {
@@ -89,7 +89,7 @@ function sortedPeers(region: Region): readonly Peer[] {
   return sorted;
 }
 
-/** Tells the search what the peers are to the rule with this number. */
+/** Fills the search's row for rule `at`: which peers suit the rule, which have another role, and their distances. */
 function fillIn(
   at: number,
   rule: Rule,
@@ -157,7 +157,7 @@ function ruleFitOf(at: number, rule: Rule, peers: readonly Peer[], stores: reado
   };
 }
 
-/** Whether a peer is another than the rule asks for, by its role or by being a witness or none. */
+/** Returns true if a peer's role or witness flag differs from what the rule requires. */
 function differs(
   rule: Pick<Rule, 'role' | 'isWitness'>,
   isLearner: boolean,

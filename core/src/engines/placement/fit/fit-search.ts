@@ -1,32 +1,35 @@
 /**
- * The search for the best way to give peers to rules, as PD goes about it: rule by rule, every subset, depth first, the
- * first found wins a tie. Peers and rules are numbers here, and no object is made; who knows the Region fills in what
- * they are to one another. Source: tikv/pd pkg/schedule/placement/fit.go, fitWorker.
+ * Searches for the best assignment of peers to rules, as PD does: depth first, rule by rule, over every subset. The
+ * first result wins a tie. Peers and rules are indexes, so that the search allocates no objects; the caller fills in
+ * how they relate. Source: tikv/pd pkg/schedule/placement/fit.go, fitWorker.
  */
 
-/** Far above what real Regions need; one with dozens of peers ends here with the best so far, where PD would hang. */
+/**
+ * The limit on tried subsets. Only a Region with dozens of peers reaches it, and gets the best fit so far; PD would
+ * hang.
+ */
 const maxChoices = 1 << 16;
 
 export class FitSearch {
-  // Filled in by the caller; in these a rule has a row, and a peer a column.
-  /** 1 where the rule may have the peer. */
+  // Inputs, filled in by the caller. The matrices have a row for each rule and a column for each peer.
+  /** 1 if the peer may be assigned to the rule. */
   suits = new Uint8Array(64);
-  /** 1 where the peer is not what the rule asks for. */
+  /** 1 if the peer's role or witness flag differs from the rule's. */
   differs = new Uint8Array(64);
-  /** By rule, whether its peers are to be apart; if so, `distances` has how far each two are, a row a peer. */
+  /** For each rule, true if its peers must be kept apart. `distances` then has a peer-by-peer matrix for the rule. */
   readonly isolates: boolean[] = [];
   distances = new Float64Array(256);
-  /** By rule, the witnesses on each peer's store; nothing where they do not count. */
+  /** For each rule, the number of witnesses on each peer's store. Undefined if witnesses do not count for the rule. */
   readonly witnesses: (readonly number[] | undefined)[] = [];
 
-  // What was found.
-  /** By rule, how many peers it has; who they are stands first in its row of `chosen`. */
+  // Results.
+  /** The number of peers assigned to each rule. Their indexes are at the start of the rule's row in `chosen`. */
   readonly sizes: number[] = [];
   chosen = new Uint16Array(64);
   readonly differing: number[] = [];
   readonly scores: number[] = [];
   readonly witnessScores: number[] = [];
-  /** The peers that no rule has are the first `orphanCount` of these. */
+  /** The first `orphanCount` entries are the peers that are assigned to no rule. */
   readonly orphans: number[] = [];
   orphanCount = 0;
 
@@ -35,15 +38,18 @@ export class FitSearch {
   private needsIsolation = false;
   private choicesLeft = 0;
   private isOver = false;
-  /** By rule, whether there is a best so far. */
+  /** For each rule, true if a best assignment has been recorded. */
   private readonly isFound: boolean[] = [];
   private readonly isTaken: boolean[] = [];
-  /** In a rule's row the peers that it may have, which of these are picked, and who that is. */
+  /**
+   * Each rule's row holds its eligible peers (`candidates`), positions among those (`picks`) and the picked peers
+   * (`tried`).
+   */
   private candidates = new Uint16Array(64);
   private picks = new Uint16Array(64);
   private tried = new Uint16Array(64);
 
-  /** Makes room for a Region. */
+  /** Grows the arrays for a Region with these peers and rules. */
   start(peers: number, rules: readonly { readonly count: number }[]): void {
     this.peers = peers;
     this.rules = rules;
@@ -72,7 +78,7 @@ export class FitSearch {
     if (this.rules.length === 0) this.noteOrphans();
   }
 
-  /** Every rule has its peers, and no peer is left. */
+  /** Returns true if every rule has all its peers in the right roles, and there are no orphans. */
   isSatisfied(): boolean {
     for (let rule = 0; rule < this.rules.length; rule++) {
       if (this.sizes[rule] !== this.rules[rule]?.count || this.differing[rule] !== 0) return false;
@@ -80,12 +86,12 @@ export class FitSearch {
     return this.rules.length > 0 && this.orphanCount === 0;
   }
 
-  /** Whether something better than the best so far was found from this rule on. */
+  /** Assigns peers to this rule and the following ones. Returns true if the result beats the best so far. */
   private fitRule(rule: number): boolean {
     if (this.isOver) return false;
     const asked = this.rules[rule];
     if (asked === undefined) {
-      // Where copies need not be apart the first that satisfies will not be beaten.
+      // If no rule needs isolation, the first assignment that satisfies all rules is the best.
       if (!this.needsIsolation && this.isSatisfied()) this.isOver = true;
       return false;
     }
@@ -104,7 +110,7 @@ export class FitSearch {
     return isBetter;
   }
 
-  /** The next subset, in the order of their bit masks with the first candidate as lowest bit. */
+  /** Advances to the next subset in bit-mask order, with the first candidate as the lowest bit. Returns false at the end. */
   private nextPicks(row: number, size: number, found: number): boolean {
     const { picks } = this;
     let moved = 0;
@@ -119,7 +125,7 @@ export class FitSearch {
     return true;
   }
 
-  /** Takes the subset that is picked where it beats the best so far, or ties with it and the rules after it fare better. */
+  /** Keeps the picked subset if it beats the best so far, or if it ties and the following rules then fit better. */
   private tryPicks(rule: number, row: number, size: number): boolean {
     const { isTaken, tried, candidates, picks, differs } = this;
     let differing = 0;

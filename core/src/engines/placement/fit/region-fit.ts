@@ -1,4 +1,4 @@
-/** How the peers of a Region fill its rules. Source: tikv/pd pkg/schedule/placement/fit.go. */
+/** Defines the "fit" of a Region: which peers are assigned to which rule. Source: tikv/pd pkg/schedule/placement/fit.go. */
 import { matchesConstraints } from '../label-constraint';
 import type { Peer } from '../model/region';
 import type { Rule } from '../model/rule';
@@ -7,10 +7,10 @@ import { isolationScoreWith } from '../score/distinct';
 
 export interface RuleFit {
   readonly rule: Rule;
-  /** Those that were chosen for the rule, healthy ones first. */
+  /** The peers that are assigned to the rule, healthy ones first. */
   readonly peers: readonly Peer[];
   readonly stores: readonly Store[];
-  /** Those of `peers` whose role is another than the rule's, or that are a witness and should not be, or the reverse. */
+  /** The subset of `peers` whose role or witness flag differs from the rule's. */
   readonly peersWithDifferentRole: readonly Peer[];
   readonly isolationScore: number;
   readonly witnessScore: number;
@@ -18,7 +18,7 @@ export interface RuleFit {
 
 export interface RegionFit {
   readonly ruleFits: readonly RuleFit[];
-  /** Peers that no rule has a use for. */
+  /** The peers that are assigned to no rule. */
   readonly orphanPeers: readonly Peer[];
   readonly regionStores: readonly Store[];
 }
@@ -27,12 +27,12 @@ export function isRuleSatisfied({ rule, peers, peersWithDifferentRole }: RuleFit
   return peers.length === rule.count && peersWithDifferentRole.length === 0;
 }
 
-/** False for a Region without a rule: it lies across two ranges. */
+/** Returns true if all rules are satisfied without orphans. False for a Region that spans two ranges and so has no rule. */
 export function isRegionSatisfied({ ruleFits, orphanPeers }: RegionFit): boolean {
   return ruleFits.length > 0 && ruleFits.every(isRuleSatisfied) && orphanPeers.length === 0;
 }
 
-/** How many stores more the Region has than its rules ask for. */
+/** Returns the number of the Region's stores beyond what its rules require. */
 export function extraCount({ ruleFits, regionStores }: RegionFit): number {
   return ruleFits.reduce((left, { rule }) => left - rule.count, regionStores.length);
 }
@@ -45,18 +45,18 @@ export function ruleFitOfPeer(fit: RegionFit, peerId: number): RuleFit | undefin
   return fit.ruleFits.find(({ peers }) => peers.some((peer) => peer.id === peerId));
 }
 
-/** Whether the peer on `source` could be on `target` instead without a rule broken or copies nearer together. */
+/** Returns true if the peer on `source` can move to `target` without breaking a rule or reducing isolation. */
 export function canReplace(fit: RegionFit, source: number, target: Store | undefined): boolean {
   return target !== undefined && replaceableBy(fit, source)(target);
 }
 
-/** The same for one target after the other. */
+/** Returns `canReplace` as a predicate, for testing many targets against one source. */
 export function replaceableBy(fit: RegionFit, source: number): (target: Store) => boolean {
   const own = ruleFitOfStore(fit, source);
   if (own === undefined) return () => false;
   const { role, labelConstraints, locationLabels } = own.rule;
   const scoreWith = isolationScoreWith(own.stores, locationLabels, source);
-  // A store that has a peer in the same role can always take over.
+  // A store that already has a peer in the same role can always take over.
   const alike: number[] = [];
   for (const { rule, peers } of fit.ruleFits)
     if (rule.role === role) for (const { storeId } of peers) alike.push(storeId);
@@ -65,7 +65,7 @@ export function replaceableBy(fit: RegionFit, source: number): (target: Store) =
     (own.isolationScore <= scoreWith(target) && matchesConstraints(target, labelConstraints));
 }
 
-/** The isolation score of a rule's stores with one of them replaced. */
+/** Returns the isolation score of a rule's stores if `target` replaces `source`. */
 export function replacedScore({ stores, rule }: RuleFit, source: number, target: Store): number {
   return isolationScoreWith(stores, rule.locationLabels, source)(target);
 }

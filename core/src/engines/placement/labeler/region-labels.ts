@@ -1,6 +1,6 @@
 /**
- * Labels on ranges of keys: `schedule=deny`, `merge_option=deny`, and TiDB's attributes of tables.
- * Source: tikv/pd pkg/schedule/labeler.
+ * Implements labels on key ranges: `schedule=deny`, `merge_option=deny`, and TiDB's table attributes. Source: tikv/pd
+ * pkg/schedule/labeler.
  */
 import type { RegionLabels } from '../model/cluster-view';
 import type { Region } from '../model/region';
@@ -8,7 +8,7 @@ import { covers, cutsInside, cutsOf, type KeyRange, pieceOf } from '../ranges';
 
 export interface RegionLabelRule {
   readonly id: string;
-  /** Of two rules that set one label, the one of the higher index counts. */
+  /** If two rules set the same label, the rule with the higher index wins. */
   readonly index: number;
   readonly labels: Readonly<Record<string, string>>;
   readonly ranges: readonly KeyRange[];
@@ -28,7 +28,7 @@ export function regionLabels(rules: readonly RegionLabelRule[]): RegionLabels {
   };
 }
 
-/** Schedulers leave such a Region alone, and so does everything but repair. */
+/** Returns true if the Region has the label `schedule=deny`. PD then only repairs it; schedulers and merges skip it. */
 export function isSchedulingDenied(labels: RegionLabels, region: Region): boolean {
   return labels.labelOf(region, 'schedule') === 'deny';
 }

@@ -1,17 +1,17 @@
 /**
- * PD's timestamps: a physical part in milliseconds and 18 bits that count within it, never beyond a bound that etcd has.
- * Source: tikv/pd pkg/tso/tso.go and pkg/utils/tsoutil.
+ * Models PD's timestamps: a physical part in milliseconds and an 18-bit logical counter. The physical part stays
+ * below a bound that is saved in etcd. Source: tikv/pd pkg/tso/tso.go and pkg/utils/tsoutil.
  */
 
-/** Timestamps for one physical part. */
+/** The number of timestamps for one physical value. */
 export const logicalLimit = 1 << 18;
-/** From half of them on the physical part moves ahead of the clock. */
+/** Above this logical count, the physical part advances even if the clock has not. */
 const logicalHalf = logicalLimit / 2;
 const guardMs = 1;
 
 export interface TsoConfig {
   readonly updateIntervalMs: number;
-  /** How far ahead of the physical part the bound in etcd is. */
+  /** How far ahead of the physical part PD saves the bound in etcd. */
   readonly saveIntervalMs: number;
 }
 
@@ -20,11 +20,11 @@ export const defaultTso: TsoConfig = { updateIntervalMs: 50, saveIntervalMs: 500
 export interface TsoState {
   readonly physicalMs: number;
   readonly logical: number;
-  /** What etcd holds: no timestamp reaches it, whoever leads. */
+  /** The bound that is saved in etcd. No leader issues a timestamp that reaches it. */
   readonly savedMs: number;
 }
 
-/** A member that becomes the leader goes on after what etcd holds, whatever its clock says. */
+/** Returns the state of a new leader, which starts after the saved bound even if its own clock is behind. */
 export function startTso(savedMs: number, nowMs: number, config = defaultTso): TsoState {
   const physicalMs = Math.max(nowMs, savedMs + guardMs);
   return { physicalMs, logical: 0, savedMs: physicalMs + config.saveIntervalMs };
@@ -32,11 +32,11 @@ export function startTso(savedMs: number, nowMs: number, config = defaultTso): T
 
 export interface TsoUpdate {
   readonly state: TsoState;
-  /** The bound was moved: etcd has had to take it. */
+  /** True if the bound moved, which needs a write to etcd. */
   readonly saves: boolean;
 }
 
-/** The periodic update. A clock that goes back changes nothing. */
+/** Performs the periodic update. Timestamps never go back, even if the clock does. */
 export function updateTso(state: TsoState, nowMs: number, config = defaultTso): TsoUpdate {
   const physicalMs = nextPhysical(state, nowMs);
   if (physicalMs === state.physicalMs) return { state, saves: false };

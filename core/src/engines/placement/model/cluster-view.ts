@@ -1,4 +1,4 @@
-/** All that a decision may look at: no clock, no random, no I/O. */
+/** Defines the snapshot of a cluster that PD's decisions read. Decisions use no clock, randomness or I/O besides it. */
 import type { Profile } from '../profile';
 import { newestProfile } from '../profile';
 import type { Trace } from '../trace';
@@ -8,19 +8,19 @@ import type { Peer, Region } from './region';
 import type { Rule } from './rule';
 import type { Store } from './store';
 
-/** What the rules say of a range: the ones that apply, in order, and where the key space is cut inside it. */
+/** Looks up the placement rules of a key range. A "cut" is a key at which a rule starts or ends. */
 export interface RuleView {
-  /** Empty where no rule covers the range, or where it lies across a cut. */
+  /** Returns the rules that apply, in order. Empty if no rule covers the range, or if the range spans a cut. */
   readonly rulesFor: (startKey: Key, endKey: Key) => readonly Rule[];
-  /** The cuts strictly inside the range, ascending. */
+  /** Returns the cuts strictly inside the range, ascending. */
   readonly splitKeys: (startKey: Key, endKey: Key) => readonly Key[];
 }
 
-/** What the labels say of a range. */
+/** Looks up the labels of a key range. */
 export interface RegionLabels {
-  /** Empty where the Region has no such label, or lies across the end of a labelled range. */
+  /** Returns a label's value. Empty if the Region has no such label, or spans the boundary of a labelled range. */
   readonly labelOf: (region: Region, key: string) => string;
-  /** Where labelled ranges start or end strictly inside the range, ascending. */
+  /** Returns the boundaries of labelled ranges that are strictly inside the range, ascending. */
   readonly splitKeys: (startKey: Key, endKey: Key) => readonly Key[];
 }
 
@@ -28,17 +28,17 @@ export interface ClusterView {
   readonly nowMs: number;
   readonly config: Config;
   readonly profile: Profile;
-  /** In the order of their ids. PD walks a hash map: no decision may depend on this order. */
+  /** The stores, ordered by id. PD iterates a hash map, so no decision may depend on this order. */
   readonly stores: readonly Store[];
   readonly store: (id: number) => Store | undefined;
   readonly rules: RuleView;
   readonly labels: RegionLabels;
   readonly isHot: (region: Region) => boolean;
-  /** Takes down why; absent, nothing is made for it. */
+  /** Records the reasons for decisions. If it is absent, no trace entries are built. */
   readonly trace?: Trace;
 }
 
-/** What is needed to make a view; the rest is PD's default. */
+/** The inputs of `clusterView`. Omitted fields take PD's defaults. */
 export interface ClusterViewParts {
   readonly stores: readonly Store[];
   readonly nowMs?: number;
@@ -50,13 +50,13 @@ export interface ClusterViewParts {
   readonly trace?: Trace;
 }
 
-/** A cluster without a rule, as one where placement rules are off. */
+/** A view without rules, for a cluster whose placement rules are off. */
 export const noRules: RuleView = { rulesFor: () => [], splitKeys: () => [] };
 
-/** A cluster without labels on ranges. */
+/** A view without labels on key ranges. */
 export const noRegionLabels: RegionLabels = { labelOf: () => '', splitKeys: () => [] };
 
-/** Of two stores with one id the later counts, as where PD hears of a store anew. */
+/** Creates a view. If two stores have the same id, the later one wins, as when a store registers with PD again. */
 export function clusterView(parts: ClusterViewParts): ClusterView {
   const byId = new Map(parts.stores.map((store) => [store.id, store]));
   const stores = [...byId.values()].sort((a, b) => a.id - b.id);
@@ -74,23 +74,23 @@ export function clusterView(parts: ClusterViewParts): ClusterView {
   };
 }
 
-/** A copy with other fields, which nobody traces. All have one hidden class in V8, as with `revised`. */
+/** Returns an untraced copy with changed fields. It avoids a spread, so that all views share one hidden class in V8. */
 export function revisedView(view: ClusterView, change: Partial<Omit<ClusterView, 'trace'>>): ClusterView {
   const { nowMs, config, profile, stores, store, rules, labels, isHot } = view;
   return Object.assign({ nowMs, config, profile, stores, store, rules, labels, isHot }, change);
 }
 
-/** A copy whose decisions are reported to `trace`. */
+/** Returns a copy whose decisions are reported to `trace`. */
 export function tracedView(view: ClusterView, trace: NonNullable<ClusterView['trace']>): ClusterView {
   return Object.assign(revisedView(view, {}), { trace });
 }
 
-/** The stores of a Region's peers, in the order of the peers; those that PD does not know are left out. */
+/** Returns the stores of a Region's peers, in the order of the peers. Omits stores that PD does not know. */
 export function regionStores(view: ClusterView, { peers }: Region): readonly Store[] {
   return storesOfPeers(view, peers);
 }
 
-/** The same for some of them. */
+/** Returns the stores of the given peers, in order. Omits stores that PD does not know. */
 export function storesOfPeers(view: ClusterView, peers: readonly Peer[]): readonly Store[] {
   const stores: Store[] = [];
   for (const { storeId } of peers) {

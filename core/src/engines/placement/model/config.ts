@@ -1,20 +1,20 @@
 /**
- * PD's settings as far as they decide where a peer goes, with PD's defaults for a new cluster.
- * Source: tikv/pd pkg/schedule/config/config.go and store_config.go.
+ * Defines the settings of PD that affect placement, with the defaults of a new cluster. Source: tikv/pd
+ * pkg/schedule/config/config.go and store_config.go.
  */
 import type { StoreLabel } from './store';
 
 export type LeaderPolicy = 'count' | 'size';
 
-/** An old cluster whose configuration does not say counts with version 1. */
+/** The formula of the region score. An old cluster whose configuration has no value uses `v1`. */
 export type RegionScoreVersion = 'v1' | 'v2';
 
 export interface ScheduleConfig {
   readonly maxSnapshotCount: number;
-  /** 0 switches the check off. */
+  /** 0 disables the check. */
   readonly maxPendingPeerCount: number;
   readonly maxMergeRegionSizeMib: number;
-  /** 0 stands for 10,000 keys a MiB of `maxMergeRegionSizeMib`. */
+  /** 0 means 10,000 keys for each MiB of `maxMergeRegionSizeMib`. */
   readonly maxMergeRegionKeys: number;
   readonly splitMergeIntervalMs: number;
   readonly switchWitnessIntervalMs: number;
@@ -31,7 +31,7 @@ export interface ScheduleConfig {
   readonly maxMovableHotPeerSizeMib: number;
   readonly schedulerMaxWaitingOperator: number;
   readonly patrolRegionIntervalMs: number;
-  /** 0 lets PD choose. */
+  /** 0 means that PD computes the ratio itself. */
   readonly tolerantSizeRatio: number;
   readonly lowSpaceRatio: number;
   readonly highSpaceRatio: number;
@@ -46,20 +46,20 @@ export interface ScheduleConfig {
   readonly enableCrossTableMerge: boolean;
   readonly enableOneWayMerge: boolean;
   readonly enableWitness: boolean;
-  /** No checker and no scheduler runs. */
+  /** True if all checkers and schedulers are stopped. */
   readonly haltScheduling: boolean;
 }
 
 export interface ReplicationConfig {
   readonly maxReplicas: number;
-  /** Coarse to fine. */
+  /** The label keys, from coarse to fine. */
   readonly locationLabels: readonly string[];
   readonly isolationLevel: string;
   readonly strictlyMatchLabel: boolean;
   readonly enablePlacementRules: boolean;
 }
 
-/** What PD learns from TiKV about the sizes of Regions. */
+/** The Region size limits that PD reads from TiKV's configuration. */
 export interface RegionLimits {
   readonly maxSizeMib: number;
   readonly splitSizeMib: number;
@@ -70,7 +70,7 @@ export interface RegionLimits {
 export interface Config {
   readonly schedule: ScheduleConfig;
   readonly replication: ReplicationConfig;
-  /** Property name (`reject-leader`) to the labels of the stores that have it. */
+  /** Maps a property name, such as `reject-leader`, to the store labels that give a store that property. */
   readonly labelProperty: Readonly<Record<string, readonly StoreLabel[]>>;
   readonly regionLimits: RegionLimits;
   readonly keyType: string;

@@ -1,15 +1,15 @@
 /**
- * A key as lower-case hexadecimal text: two compare as their bytes do. The empty text is the start of the key space,
- * and its end where it stands for an end.
+ * A key as lower-case hexadecimal text, so that strings compare as the bytes do. The empty string is the start of the
+ * key space if it is a start key, and the end of the key space if it is an end key.
  */
 export type Key = string;
 
-/** Whether the key lies before the end of a range. */
+/** Returns true if a key is before the end key of a range. */
 export function beforeEnd(key: Key, end: Key): boolean {
   return end === '' || key < end;
 }
 
-/** Whether the first end lies at or before the second. */
+/** Returns true if the end key `inner` is at or before the end key `outer`. */
 export function endsWithin(inner: Key, outer: Key): boolean {
   return outer === '' || (inner !== '' && inner <= outer);
 }

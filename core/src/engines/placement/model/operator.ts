@@ -1,8 +1,8 @@
-/** PD's operator: the steps that bring one Region from a state to a better one. */
+/** Defines PD's operator: a list of steps that changes one Region. */
 import type { Region } from './region';
 import type { Step } from './step';
 
-/** In PD's order, in which the first that an operator has decides which limit counts it. */
+/** The kinds in PD's order. The first kind that an operator has decides which schedule limit it counts against. */
 export const operatorKinds = [
   'admin',
   'affinity',
@@ -19,19 +19,19 @@ export const operatorKinds = [
 ] as const;
 export type OperatorKind = (typeof operatorKinds)[number];
 
-/** Low to urgent; one of a higher level takes the place of one that runs on the same Region. */
+/** An operator with a higher priority replaces a running operator on the same Region. */
 export type PriorityLevel = 'low' | 'medium' | 'high' | 'urgent';
 
 export interface Operator {
   readonly description: string;
   readonly regionId: number;
-  /** In the order of `operatorKinds`; empty where PD says "unknown". */
+  /** In the order of `operatorKinds`. Empty for the kind that PD calls "unknown". */
   readonly kinds: readonly OperatorKind[];
   readonly priority: PriorityLevel;
   readonly steps: readonly Step[];
 }
 
-/** Returns an operator for a Region. What an administrator asks for is urgent. */
+/** Returns an operator for a Region. An operator of the kind `admin` is urgent. */
 export function operatorOf(
   { id }: Region,
   description: string,

@@ -1,8 +1,8 @@
-/** A Region as its leader last reported it. */
+/** Defines a Region as its leader last reported it to PD. */
 import { mapped } from '../../../base/collections/mapped';
 import type { Key } from './key';
 
-/** Raft's roles; an incoming and a demoting voter exist only in joint consensus. */
+/** The Raft role of a peer. Incoming and demoting voters exist only in joint consensus. */
 export type PeerRole = 'voter' | 'learner' | 'incomingVoter' | 'demotingVoter';
 
 export interface Peer {
@@ -22,18 +22,18 @@ export interface Region {
   readonly id: number;
   readonly startKey: Key;
   readonly endKey: Key;
-  /** In the order of the report, which decides some ties. */
+  /** The peers in the reported order, which breaks some ties. */
   readonly peers: readonly Peer[];
   readonly leader: Peer | null;
-  /** Ids of the peers that lag so far behind that they do not count. */
+  /** The ids of the peers that lag too far behind to count as healthy. */
   readonly pendingPeers: readonly number[];
-  /** By peer id, as PD keeps them. */
+  /** The peers that the leader reports as down, ordered by peer id as in PD. */
   readonly downPeers: readonly DownPeer[];
   readonly approximateSizeMib: number;
   readonly approximateKeys: number;
 }
 
-/** A peer in joint consensus is neither a voter nor a learner by name. */
+/** Returns true for the role `voter` only. Incoming and demoting voters count as neither voters nor learners. */
 export function isVoter(peer: Peer): boolean {
   return peer.role === 'voter';
 }
@@ -54,7 +54,10 @@ export function isDown(region: Region, peer: Peer): boolean {
   return region.downPeers.some(({ peerId }) => peerId === peer.id);
 }
 
-/** The Region with another leader, and other peers if given. Written out, because V8 gives copies of copies ever new shapes, and then reads all Regions slowly. */
+/**
+ * Returns a copy with another leader, and optionally other peers. The fields are listed because V8 gives repeated
+ * spreads new hidden classes, which slows down all reads of Regions.
+ */
 export function withLeader(region: Region, leader: Peer | null, peers = region.peers): Region {
   const { id, startKey, endKey, pendingPeers, downPeers, approximateSizeMib, approximateKeys } = region;
   return {
@@ -70,7 +73,7 @@ export function withLeader(region: Region, leader: Peer | null, peers = region.p
   };
 }
 
-/** A copy with other fields. A spread would give it another hidden class in V8, and the engines would be compiled again. */
+/** Returns a copy with changed fields. A spread would create another hidden class in V8 and deoptimise the engines. */
 export function revised(region: Region, change: Partial<Region>): Region {
   return Object.assign(withLeader(region, region.leader), change);
 }

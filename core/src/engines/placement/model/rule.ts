@@ -1,4 +1,4 @@
-/** Placement rules as PD holds them once they are accepted. Source: tikv/pd pkg/schedule/placement/rule.go. */
+/** Defines placement rules as PD stores them after validation. Source: tikv/pd pkg/schedule/placement/rule.go. */
 import type { Key } from './key';
 
 export const ruleRoles = ['voter', 'leader', 'follower', 'learner'] as const;
@@ -17,7 +17,7 @@ export interface Rule {
   readonly groupId: string;
   readonly id: string;
   readonly index: number;
-  /** Drops the rules of its group that come before it. */
+  /** True if this rule disables the earlier rules of its group. */
   readonly override: boolean;
   readonly startKey: Key;
   readonly endKey: Key;
@@ -32,11 +32,11 @@ export interface Rule {
 export interface RuleGroup {
   readonly id: string;
   readonly index: number;
-  /** Drops the rules of the groups that come before it. */
+  /** True if this group disables the rules of earlier groups. */
   readonly override: boolean;
 }
 
-/** The role of the peer that a rule asks for: leader and follower are voters to Raft. */
+/** Returns the Raft role that a rule's role needs. Leaders and followers are voters. */
 export function peerRoleOf(role: RuleRole): 'voter' | 'learner' {
   return role === 'learner' ? 'learner' : 'voter';
 }

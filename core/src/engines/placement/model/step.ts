@@ -1,4 +1,4 @@
-/** What an operator tells TiKV to do, step by step. Source: tikv/pd pkg/schedule/operator/step.go. */
+/** Defines the steps that an operator tells TiKV to perform. Source: tikv/pd pkg/schedule/operator/step.go. */
 import type { Key } from './key';
 
 export type SplitPolicy = 'SCAN' | 'APPROXIMATE' | 'USEKEY';
@@ -8,7 +8,7 @@ export type Step =
       readonly type: 'TransferLeader';
       readonly fromStore: number;
       readonly toStore: number;
-      /** All that would do, for the schedulers that leave the choice to TiKV. */
+      /** All acceptable targets, for schedulers that leave the choice to TiKV. */
       readonly toStores: readonly number[];
     }
   | {

@@ -1,8 +1,8 @@
-/** A store as PD knows it: from its registration, its last heartbeat and PD's own books. */
+/** Defines a store as PD knows it from its registration, its last heartbeat and PD's own statistics. */
 
 /**
- * Preparing and Serving are in service (`Up` to older clients); Removing is being drained (`Offline`); Removed is a
- * record that is left (`Tombstone`).
+ * Preparing and Serving are in service (`Up` to older clients). Removing is being drained (`Offline`). Removed is
+ * only a remaining record (`Tombstone`).
  */
 export type NodeState = 'Preparing' | 'Serving' | 'Removing' | 'Removed';
 
@@ -13,10 +13,10 @@ export interface StoreLabel {
 
 export interface Store {
   readonly id: number;
-  /** In the order of registration: where two keys differ by case alone, the first wins. */
+  /** The labels in registration order. If two keys differ only by case, the first wins. */
   readonly labels: readonly StoreLabel[];
   readonly nodeState: NodeState;
-  /** When PD last heard of it; null where it never did, which counts as down for ever. */
+  /** The time of the last heartbeat. Null if there was none, which counts as down for an infinite time. */
   readonly lastHeartbeatMs: number | null;
 
   readonly leaderCount: number;
@@ -31,14 +31,14 @@ export interface Store {
 
   readonly capacityBytes: number;
   readonly availableBytes: number;
-  /** PD's moving average of `availableBytes` over 60 heartbeats, which the region score v2 looks at. */
+  /** PD's moving average of `availableBytes` over 60 heartbeats. The region score v2 uses it. */
   readonly averageAvailableBytes: number;
   readonly usedBytes: number;
   readonly isBusy: boolean;
   readonly sendingSnapshots: number;
   readonly receivingSnapshots: number;
 
-  /** evict-leader has closed the store for leaders, grant-leader has closed it against losing them. */
+  /** evict-leader sets `pauseLeaderIn` to refuse new leaders, and grant-leader sets `pauseLeaderOut` to keep leaders. */
   readonly pauseLeaderIn: boolean;
   readonly pauseLeaderOut: boolean;
   readonly evictedAsSlow: boolean;
@@ -46,18 +46,18 @@ export interface Store {
   readonly evictedAsStopping: boolean;
   readonly slowScore: number;
 
-  /** Whether the store limits have room for one more, asked at the level of the operator that is planned. */
+  /** Whether the store limits allow one more operation, at the priority of the planned operator. */
   readonly limit: StoreLimitRoom;
 }
 
-/** What the store limit says, a boolean each: token buckets belong to who plays the time. */
+/** Whether each store limit allows one more operation. The simulator owns the token buckets behind these flags. */
 export interface StoreLimitRoom {
   readonly addPeer: boolean;
   readonly removePeer: boolean;
   readonly sendSnapshot: boolean;
 }
 
-/** What a store is where nothing else is said: up, empty, heard of at 0 ms, every limit open. */
+/** The default store: serving, empty, with a heartbeat at 0 ms, and below every limit. */
 export const blankStore: Store = {
   id: 0,
   labels: [],

@@ -1,10 +1,13 @@
-/** What an operator makes of its Region once all of its steps are done. */
+/** Computes the state of a Region after all steps of an operator. */
 import { mapped } from '../../../base/collections/mapped';
 import type { Operator } from '../model/operator';
 import { type Peer, type PeerRole, peerOnStore, type Region, withLeader } from '../model/region';
 import type { Step } from '../model/step';
 
-/** `newId` numbers the peers that are added, one above the Region's own by default. Merges and splits change more than one Region and are left out. */
+/**
+ * Returns the Region after an operator. `newId` numbers new peers; the default is the Region's highest peer id plus
+ * one. Merge and split steps change more than one Region, and are ignored.
+ */
 export function applyOperator(region: Region, { steps }: Operator, newId?: () => number): Region {
   return steps.reduce((now, step) => afterStep(now, step, newId ?? (() => nextId(now))), region);
 }
@@ -56,7 +59,7 @@ function withPeer(region: Region, added: Peer): Region {
   return withLeader(region, region.leader, [...region.peers, added]);
 }
 
-/** The leader is one of the peers, and changes with it. */
+/** Returns the Region with `change` applied to its peers on `stores`. Updates `leader` too, since it is one of the peers. */
 function changed(
   region: Region,
   stores: readonly number[],

@@ -1,7 +1,7 @@
 import type { Operator, PriorityLevel } from '../model/operator';
 import type { BuildErrorCode } from '../trace';
 
-/** Why no operator could be made; the code is one word for each place where PD's builder gives up. */
+/** Why no operator could be built. There is one code for each point at which PD's builder fails. */
 export interface BuildError {
   readonly code: BuildErrorCode;
   readonly storeId?: number;
@@ -11,7 +11,7 @@ export type BuildResult =
   | { readonly ok: true; readonly operator: Operator }
   | { readonly ok: false; readonly error: BuildError };
 
-/** The same operator at another level; an error stays what it is. */
+/** Returns the result with another priority for its operator. An error is returned unchanged. */
 export function withPriority(result: BuildResult, priority: PriorityLevel): BuildResult {
   return result.ok ? { ok: true, operator: { ...result.operator, priority } } : result;
 }

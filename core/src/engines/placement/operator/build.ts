@@ -1,6 +1,6 @@
 /**
- * The operators that checkers and schedulers ask for, each a short list of changes for the builder.
- * Source: tikv/pd pkg/schedule/operator/create_operator.go.
+ * Creates the operators that checkers and schedulers need, each from a short list of changes for the builder. Source:
+ * tikv/pd pkg/schedule/operator/create_operator.go.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { OperatorKind } from '../model/operator';
@@ -9,12 +9,12 @@ import type { BuildResult } from './build-result';
 import { buildLeaveJointState, buildOperator } from './builder';
 import { refused } from './draft';
 
-/** What every operator is asked for with. */
+/** The arguments that every request for an operator has. */
 export interface Order {
   readonly view: ClusterView;
   readonly region: Region;
   readonly description: string;
-  /** What it is counted as; the builder adds what its steps are. */
+  /** The kinds that the operator counts as. The builder adds the kinds of its steps. */
   readonly kinds?: readonly OperatorKind[];
 }
 
@@ -42,7 +42,7 @@ export function createDemoteVoter(order: Order, peer: Peer): BuildResult {
   return build(order, { changes: [{ do: 'demoteVoter', storeId: peer.storeId }] });
 }
 
-/** Replaces the peer on a store by a new one. */
+/** Creates an operator that replaces the peer on a store with a new peer. */
 export function createMovePeer(order: Order, oldStore: number, peer: Peer): BuildResult {
   return build(order, {
     changes: [
@@ -52,7 +52,7 @@ export function createMovePeer(order: Order, oldStore: number, peer: Peer): Buil
   });
 }
 
-/** Replaces the leader's peer, and moves the leader to a peer that is there already. */
+/** Creates an operator that replaces the leader's peer and transfers the leader to an existing peer. */
 export function createReplaceLeaderPeer(
   order: Order,
   oldStore: number,
@@ -68,7 +68,7 @@ export function createReplaceLeaderPeer(
   });
 }
 
-/** Transfers the leader; `candidates` are all that would do, where the choice is left to TiKV. */
+/** Creates a leader transfer. `candidates` lists all acceptable stores if TiKV may choose. */
 export function createTransferLeader(
   order: Order,
   toStore: number,
@@ -83,7 +83,7 @@ export function createTransferLeader(
   });
 }
 
-/** A learner orphan takes the place of a voter that is down: one is promoted, the other goes. */
+/** Creates an operator that replaces a down voter with an orphan learner, by promoting one and removing the other. */
 export function createPromoteLearnerAndRemovePeer(
   order: Order,
   promote: Peer,
@@ -97,7 +97,7 @@ export function createPromoteLearnerAndRemovePeer(
   });
 }
 
-/** A voter orphan takes the place of a learner that is down: only jointly is it demoted without being removed. */
+/** Creates an operator that replaces a down learner with an orphan voter. Demotion in place needs joint consensus. */
 export function createDemoteLearnerAndRemovePeer(
   order: Order,
   demote: Peer,
@@ -112,7 +112,7 @@ export function createDemoteLearnerAndRemovePeer(
   });
 }
 
-/** Replaces the peer on a store by a new one that leads. */
+/** Creates an operator that replaces the peer on a store with a new peer, which becomes the leader. */
 export function createMoveLeader(order: Order, oldStore: number, peer: Peer): BuildResult {
   return build(order, {
     changes: [
@@ -124,8 +124,8 @@ export function createMoveLeader(order: Order, oldStore: number, peer: Peer): Bu
 }
 
 /**
- * Spreads a Region anew: its peers and its leader, of light weight since the Region is fresh. What an administrator
- * asked for is not held up by the state of the leader's store.
+ * Creates an operator that scatters a Region's peers and leader. New peers are lightweight, because the Region is
+ * new. An `admin` operator ignores the state of the new leader's store.
  */
 export function createScatterRegion(
   order: Order,

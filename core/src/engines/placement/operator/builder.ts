@@ -1,6 +1,6 @@
 /**
- * From an intent to an operator: what the Region is to become, the difference to what it is, and the steps between.
- * Source: tikv/pd pkg/schedule/operator/builder.go.
+ * Builds an operator from an intent: computes the Region's target state, the difference from its current state, and
+ * the steps between the two. Source: tikv/pd pkg/schedule/operator/builder.go.
  */
 
 import type { ClusterView } from '../model/cluster-view';
@@ -14,7 +14,7 @@ import { allowsLeader, chosenLeader } from './leader';
 import { nextPlan, type Plan } from './plan';
 import { changesLeft, Work } from './work';
 
-/** The operator for an intent, or why there is none. */
+/** Returns the operator for an intent, or the reason why it cannot be built. */
 export function buildOperator(view: ClusterView, region: Region, intent: Intent): BuildResult {
   const drafted = draftOf(view, region, intent);
   if (!drafted.ok) return drafted;
@@ -34,7 +34,7 @@ export function buildOperator(view: ClusterView, region: Region, intent: Intent)
   };
 }
 
-/** A leader that will not be there, or will be a learner, is none. */
+/** Clears a target leader that will be removed or be a learner. Returns an error if the target leader may not lead. */
 function settleLeader(work: Work, forces: boolean): BuildError | undefined {
   const peer = work.target.get(work.targetLeader);
   if (peer === undefined || isLearner(peer)) {
@@ -44,12 +44,15 @@ function settleLeader(work: Work, forces: boolean): BuildError | undefined {
   return allowsLeader(work, peer, forces) ? undefined : { code: 'leader-not-allowed', storeId: peer.storeId };
 }
 
-/** A single change needs none, but for the way from two peers to one: https://github.com/tikv/pd/issues/4411. */
+/**
+ * Returns true if joint consensus is needed: for several changes, a demotion, or going from two peers to one
+ * (https://github.com/tikv/pd/issues/4411).
+ */
 function needsJoint({ todo, target }: Work): boolean {
   return changesLeft(todo) > 1 || todo.demote.size > 0 || (todo.remove.size === 1 && target.size === 1);
 }
 
-/** The way out of joint consensus: the roles as they will be, led by one that will still be a voter. */
+/** Builds the operator that leaves joint consensus, with a leader that will still be a voter afterwards. */
 export function buildLeaveJointState(view: ClusterView, region: Region, description: string): BuildResult {
   const intent = { description, kinds: [], changes: [], allowsJointState: true, ignoresRules: true };
   const drafted = draftOf(view, region, intent);
@@ -61,15 +64,15 @@ export function buildLeaveJointState(view: ClusterView, region: Region, descript
   for (const [store, peer] of inRole('demotingVoter')) work.todo.demote.set(store, peer);
   const leader = work.current.get(work.currentLeader);
   const mayStay = leader !== undefined && allowsLeader(work, leader, true);
-  // TiKV refuses to demote its leader: where nobody may lead, somebody has to.
+  // TiKV refuses to demote its leader, so if no peer is allowed to lead, force one.
   work.targetLeader = mayStay ? work.currentLeader : chosenLeader(work, false) || chosenLeader(work, true);
   leaveJointState(work);
   return { ok: true, operator: operatorOf(region, description, [...work.kinds], work.steps) };
 }
 
 /**
- * Steps that change one peer at a time, for a single change and for clusters without joint consensus.
- * Source: tikv/pd pkg/schedule/operator/builder.go, buildStepsWithoutJointConsensus.
+ * Builds steps that change one peer at a time, for a single change or for a cluster without joint consensus. Source:
+ * tikv/pd pkg/schedule/operator/builder.go, buildStepsWithoutJointConsensus.
  */
 function buildOneByOne(work: Work, forcesLeader: boolean): BuildError | undefined {
   while (changesLeft(work.todo) > 0) {

@@ -1,6 +1,6 @@
 /**
- * What a Region is to become: its peers and its leader after every change of an intent, before it is known in which
- * steps. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the calls that record changes.
+ * Computes the "draft" of an operator: the Region's peers and leader after all changes of an intent, before the steps
+ * are planned. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the calls that record changes.
  */
 
 import type { ClusterView } from '../model/cluster-view';
@@ -10,19 +10,19 @@ import type { BuildErrorCode } from '../trace';
 import type { BuildError } from './build-result';
 import type { Change, Intent } from './intent';
 
-/** By store: a Region has one peer on a store at the most. */
+/** Peers by store id. A Region has at most one peer on a store. */
 export type Peers = ReadonlyMap<number, Peer>;
 
 export interface Draft {
   readonly origin: Peers;
   readonly originLeader: number;
   readonly target: Peers;
-  /** The store that is to lead; 0 leaves the choice to the builder. */
+  /** The store of the target leader, or 0 to let the builder choose. */
   readonly targetLeader: number;
-  /** All that would do, ascending, where TiKV is to choose. */
+  /** All acceptable leader stores, ascending, if TiKV may choose. */
   readonly targetLeaders: readonly number[];
   readonly expectedRoles: ReadonlyMap<number, RuleRole>;
-  /** Those that say who may lead; none where the rules are ignored or off. */
+  /** The rules that decide which peers may lead. Empty if rules are ignored or off. */
   readonly rules: readonly Rule[];
 }
 
@@ -43,7 +43,7 @@ export function byStore(peers: Iterable<Peer>): Map<number, Peer> {
   return stores;
 }
 
-/** Takes the changes one by one; the first that cannot be is the answer. */
+/** Applies the changes of an intent in order. Returns the draft, or the error of the first invalid change. */
 export function draftOf(view: ClusterView, region: Region, intent: Intent): Drafted {
   const origin = byStore(region.peers);
   const start = startOf(view, region, intent, origin);
@@ -81,7 +81,7 @@ function startOf(view: ClusterView, region: Region, intent: Intent, origin: Peer
   return { ok: true, rules };
 }
 
-/** The peers and the leader while changes are taken. */
+/** The target peers and leader while changes are being applied. */
 class Edit {
   target: Map<number, Peer>;
   leader = 0;
@@ -94,7 +94,7 @@ class Edit {
     this.target = new Map(origin);
   }
 
-  /** What is wrong with the change, where it cannot be taken. */
+  /** Applies a change, or returns the reason why it is invalid. */
   take(change: Change): BuildError | undefined {
     switch (change.do) {
       case 'addPeer':
@@ -128,7 +128,7 @@ class Edit {
     }
   }
 
-  /** A leader that is expected becomes the target; a follower or learner that is expected stops being it. */
+  /** Applies the expected roles: an expected leader becomes the target leader, and a follower or learner stops being it. */
   expect(roles: ReadonlyMap<number, RuleRole> | undefined): BuildError | undefined {
     if (roles === undefined) return undefined;
     const leaders = [...roles].filter(([, role]) => role === 'leader').map(([store]) => store);

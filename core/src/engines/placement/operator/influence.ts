@@ -1,6 +1,6 @@
 /**
- * What running operators will still change on each store, so that the next decision counts with it.
- * Source: tikv/pd pkg/schedule/operator/influence.go and step.go.
+ * Tracks "influence": the changes that running operators will still make on each store, which the next decision must
+ * take into account. Source: tikv/pd pkg/schedule/operator/influence.go and step.go.
  */
 import type { Operator } from '../model/operator';
 import type { Region } from '../model/region';
@@ -23,7 +23,7 @@ export const noInfluence: StoreInfluence = {
   witnessCount: 0,
 };
 
-/** By store; a store that is not in it is not influenced. */
+/** The influence on each store. A store without an entry has none. */
 export class Influence {
   private readonly stores: Map<number, StoreInfluence>;
   private changed = new Set<number>();
@@ -36,7 +36,7 @@ export class Influence {
     return this.stores.get(storeId) ?? noInfluence;
   }
 
-  /** In the measure in which a resource is balanced. */
+  /** Returns the influence on a store in the unit by which the resource is balanced. */
   on(storeId: number, { resource, policy }: Balance): number {
     const influence = this.of(storeId);
     if (resource === 'region') return influence.regionSizeMib;
@@ -47,7 +47,7 @@ export class Influence {
     return new Influence(this.stores);
   }
 
-  /** The steps from `from` on: those before are done, and the stores' own figures know of them. Returns the stores that change. */
+  /** Adds the steps from index `from` on; earlier steps already show in the stores' figures. Returns the changed stores. */
   add(operator: Operator, region: Region, from = 0): ReadonlySet<number> {
     this.changed = new Set();
     for (const step of operator.steps.slice(from)) this.addStep(step, region);

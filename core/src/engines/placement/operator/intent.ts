@@ -1,6 +1,7 @@
 /**
- * What a checker or scheduler wants of a Region, before it is known in which steps: the calls that PD's checkers make
- * on its builder, as data. Source: tikv/pd pkg/schedule/operator/create_operator.go and builder.go.
+ * Defines an "intent": the changes that a checker or scheduler requests for a Region, before the steps are planned.
+ * It represents the calls on PD's builder as data. Source: tikv/pd pkg/schedule/operator/create_operator.go and
+ * builder.go.
  */
 import type { OperatorKind } from '../model/operator';
 import type { Peer } from '../model/region';
@@ -15,19 +16,19 @@ export type Change =
   | { readonly do: 'becomeNonWitness'; readonly storeId: number }
   | { readonly do: 'setPeers'; readonly peers: readonly Peer[] }
   | { readonly do: 'setLeader'; readonly storeId: number }
-  /** All that would do as leader; those that cannot are left out. */
+  /** Lists the acceptable leaders. Stores that cannot lead are ignored. */
   | { readonly do: 'setLeaders'; readonly storeIds: readonly number[] };
 
 export interface Intent {
   readonly description: string;
   readonly kinds: readonly OperatorKind[];
-  /** In the order in which the builder is to take them. */
+  /** The changes, in the order in which the builder applies them. */
   readonly changes: readonly Change[];
   readonly expectedRoles?: ReadonlyMap<number, RuleRole>;
-  /** For a Region that is still in joint consensus. */
+  /** True if the Region may be in joint consensus. */
   readonly allowsJointState?: boolean;
   readonly ignoresRules?: boolean;
-  /** Takes the leader that is named whatever the filters say. */
+  /** True if the named leader is accepted regardless of the filters. */
   readonly forcesLeader?: boolean;
   readonly addsLight?: boolean;
   readonly removesLight?: boolean;

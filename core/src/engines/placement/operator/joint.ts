@@ -1,7 +1,7 @@
 /**
- * Steps by joint consensus: every new peer is added as a learner, then all roles change at once, then what is left
- * over is removed, so that no majority on the way is smaller than before or after.
- * Source: tikv/pd pkg/schedule/operator/builder.go, buildStepsWithJointConsensus.
+ * Builds steps with joint consensus: adds every new peer as a learner, changes all roles at once, and then removes
+ * the old peers. No intermediate majority is smaller than the one before or after. Source: tikv/pd
+ * pkg/schedule/operator/builder.go, buildStepsWithJointConsensus.
  */
 import { isLearner, type Peer } from '../model/region';
 import type { BuildError } from './build-result';
@@ -41,19 +41,19 @@ function asLearner({ id, storeId, isWitness }: Peer): Peer {
   return { id, storeId, role: 'learner', isWitness };
 }
 
-/** `between`: the leader moves in the joint state, since the old one may not stay and the new one could not be before. */
+/** Changes all roles at once. With `between`, transfers the leader inside the joint state, where both leaders are voters. */
 function changeRoles(work: Work, leader?: 'between'): void {
   const change = takeRoles(work);
   if (change !== undefined) work.steps.push({ type: 'ChangePeerV2Enter', ...change });
   if (leader === 'between' && work.draft.originLeader !== work.targetLeader) {
     work.transferLeader(work.targetLeader);
   }
-  // TiKV makes a single change in one go, without a joint state to leave.
+  // TiKV applies a single change directly, so there is no joint state to leave.
   if (change === undefined || change.promote.length + change.demote.length === 1) return;
   work.steps.push({ type: 'ChangePeerV2Leave', ...change });
 }
 
-/** The way out of a joint state that a Region was found in. */
+/** Adds the steps that take a Region out of an existing joint state. */
 export function leaveJointState(work: Work): void {
   const change = takeRoles(work);
   if (work.draft.originLeader !== work.targetLeader && work.targetLeader !== 0) {
@@ -71,7 +71,7 @@ function takeRoles({ todo, current }: Work) {
   return change;
 }
 
-/** All in one step; those that were demoted for it are voters again after. */
+/** Switches all witnesses in one step, then promotes the voters that were demoted for the switch. */
 function switchWitnesses(work: Work): void {
   const { todo, steps, kinds } = work;
   if (todo.toNonWitness.size + todo.toWitness.size === 0) return;

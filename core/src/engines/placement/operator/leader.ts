@@ -1,4 +1,4 @@
-/** Who may lead, and who is best. Source: tikv/pd pkg/schedule/operator/builder.go, allowLeader and its kin. */
+/** Decides which peers may lead, and which is best. Source: tikv/pd pkg/schedule/operator/builder.go, allowLeader. */
 import { storeStateFilter } from '../filter/store-state';
 import { matchesConstraints } from '../label-constraint';
 import type { Peer } from '../model/region';
@@ -8,7 +8,7 @@ import { ordered, type Work } from './work';
 
 const leaderState = storeStateFilter({ transferLeader: true });
 
-/** `forced` looks at the peer alone: not at the state of its store, nor at the rules. */
+/** Returns true if a peer may lead. With `forced`, ignores the state of its store and the rules. */
 export function allowsLeader(work: Work, peer: Peer, forced: boolean): boolean {
   const { role, storeId, isWitness } = peer;
   if (role === 'learner' || role === 'demotingVoter' || isWitness) return false;
@@ -27,7 +27,7 @@ export function allowsLeader(work: Work, peer: Peer, forced: boolean): boolean {
   );
 }
 
-/** The higher the better; the first in which two differ decides. */
+/** The criteria for choosing a leader, in order. A higher value is better, and the first difference decides. */
 const preferences: readonly ((work: Work, storeId: number) => number)[] = [
   (work, id) => Number(work.draft.expectedRoles.get(id) === 'leader'),
   (work, id) => Number(isOnUpStore(work, id)),
@@ -36,7 +36,7 @@ const preferences: readonly ((work: Work, storeId: number) => number)[] = [
   (work, id) => -(work.addedAt.get(id) ?? 0),
 ];
 
-/** Newer versions go on where older ones take the lowest store. */
+/** The additional criteria of newer versions. Older versions break a tie by the lowest store id. */
 const loadPreferences: typeof preferences = [
   (work, id) => -loadOf(work, id, 'count'),
   (work, id) => -loadOf(work, id, 'size'),
@@ -52,7 +52,7 @@ function loadOf({ view }: Work, storeId: number, policy: 'count' | 'size'): numb
   return store === undefined ? Number.POSITIVE_INFINITY : leaderScore(store, policy, 0);
 }
 
-/** The store that is to lead where none was named; 0 where no peer of the target may. */
+/** Returns the best store to lead if none was named, or 0 if no target peer may lead. */
 export function chosenLeader(work: Work, forced: boolean): number {
   const asked = work.view.profile.leaderScoreBreaksTies ? [...preferences, ...loadPreferences] : preferences;
   let best = 0;

@@ -1,4 +1,7 @@
-/** Two operators that belong together. Source: tikv/pd pkg/schedule/operator/create_operator.go, CreateMergeRegionOperator. */
+/**
+ * Creates the pair of operators of a merge. Source: tikv/pd pkg/schedule/operator/create_operator.go,
+ * CreateMergeRegionOperator.
+ */
 import { type Operator, operatorOf } from '../model/operator';
 import { isInJointState, isLearner, peerOnStore, type Region } from '../model/region';
 import type { Step } from '../model/step';
@@ -11,7 +14,7 @@ export type MergeResult =
   | { readonly ok: true; readonly source: Operator; readonly target: Operator }
   | { readonly ok: false; readonly error: BuildError };
 
-/** The source's peers are first brought to the stores of the target's; the target waits. */
+/** Creates a merge. The source's operator first moves its peers to the target's stores; the target's operator waits. */
 export function createMergeRegion(order: Order, target: Region): MergeResult {
   const { view, region, description, kinds = [] } = order;
   if (isInJointState(region) || isInJointState(target)) return refused('in-joint-state');
@@ -36,7 +39,7 @@ export function createMergeRegion(order: Order, target: Region): MergeResult {
   };
 }
 
-/** The same stores, each with a peer of the same kind. */
+/** Returns true if two Regions have peers of the same kind on the same stores. */
 function standsAlike(a: Region, b: Region): boolean {
   return (
     a.peers.length === b.peers.length &&

@@ -1,6 +1,6 @@
 /**
- * What could be done next to the peers of a Region where one is changed at a time, and which of it is best.
- * Source: tikv/pd pkg/schedule/operator/builder.go, peerPlan and its kin.
+ * Lists the possible next changes when peers are changed one at a time, and picks the best. Source: tikv/pd
+ * pkg/schedule/operator/builder.go, peerPlan and related functions.
  */
 import { isLearner, type Peer } from '../model/region';
 import { labelValue } from '../store/label';
@@ -8,7 +8,7 @@ import { allowsLeader, isOnUpStore } from './leader';
 import { ordered, type Work } from './work';
 
 export interface Plan {
-  /** The store that leads while a peer is added, and while one is removed; 0: it does not matter. */
+  /** The stores that lead while a peer is added and while a peer is removed. 0 means any store. */
   readonly leaderBeforeAdd: number;
   readonly leaderBeforeRemove: number;
   readonly add?: Peer;
@@ -23,8 +23,8 @@ type Deed = Omit<Plan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
 const anyLeader = { leaderBeforeAdd: 0, leaderBeforeRemove: 0 } as const;
 
 /**
- * In PD's order: what keeps the number of voters and learners comes first. Nothing where no way is left, as where
- * none of those that stay may lead.
+ * Returns the next plan in PD's order, which prefers plans that keep the number of voters and learners. Returns
+ * undefined if no plan is possible, for example if none of the remaining peers may lead.
  */
 export function nextPlan(work: Work): Plan | undefined {
   const { todo } = work;
@@ -44,7 +44,7 @@ function firstOf(peers: ReadonlyMap<number, Peer>, plan: (peer: Peer) => Plan): 
   return peer === undefined ? undefined : plan(peer);
 }
 
-/** Add and remove of one kind; or add a learner, promote another, remove a voter. */
+/** Yields plans that add and remove a peer of the same kind, or add a learner, promote another and remove a voter. */
 function* replacements(work: Work): Generator<Plan> {
   const { todo } = work;
   for (const add of ordered(todo.add)) {
@@ -64,7 +64,7 @@ function* replacements(work: Work): Generator<Plan> {
   }
 }
 
-/** Every pair of leaders that are allowed: one while the peer is added, one that is not removed. */
+/** Yields a plan for each allowed pair of leaders: one during the addition, and one that outlasts the removal. */
 function* withLeaders(work: Work, deed: Deed): Generator<Plan> {
   const removed = deed.remove?.storeId;
   const present = leaders(work);
@@ -100,7 +100,7 @@ function leaders(work: Work): readonly number[] {
     .map(({ storeId }) => storeId);
 }
 
-/** The higher the better: what the replicas' safety asks for, then what is quick, then what is tidy. */
+/** The criteria for choosing a plan, in order: replica safety, then speed, then fewer transfers. Higher is better. */
 const preferences: readonly ((work: Work, plan: Plan) => number)[] = [
   replacesNearby,
   (work, { add, leaderBeforeAdd }) => Number(add === undefined || isOnUpStore(work, leaderBeforeAdd)),
@@ -117,7 +117,7 @@ const preferences: readonly ((work: Work, plan: Plan) => number)[] = [
   fewTransfers,
 ];
 
-/** The first of the best. */
+/** Returns the best plan. The first one wins a tie. */
 function best(work: Work, plans: Iterable<Plan>): Plan | undefined {
   let top: Plan | undefined;
   for (const plan of plans) if (top === undefined || isBetter(work, plan, top)) top = plan;
@@ -132,7 +132,7 @@ function isBetter(work: Work, next: Plan, top: Plan): boolean {
   return false;
 }
 
-/** How many location labels, from the coarsest, the stores of both peers share, as written. */
+/** Returns the number of leading location labels on which the stores of two peers have exactly the same values. */
 function sharedLabels({ view }: Work, a: Peer, b: Peer): number {
   const left = view.store(a.storeId);
   const right = view.store(b.storeId);
@@ -148,7 +148,7 @@ function replacesNearby(work: Work, { add, remove, promote }: Plan): number {
   return promote === undefined ? shared : Math.min(shared, sharedLabels(work, promote, add));
 }
 
-/** A peer that has just been made may refuse to lead: https://github.com/tikv/tikv/issues/3819. */
+/** Prefers older peers as leaders, because a new peer may refuse to lead: https://github.com/tikv/tikv/issues/3819. */
 function oldPeersLead({ addedAt, steps }: Work, { add, leaderBeforeAdd, leaderBeforeRemove }: Plan): number {
   const age = (id: number) => addedAt.get(id) ?? 0;
   const isNew = add !== undefined && add.storeId === leaderBeforeRemove;

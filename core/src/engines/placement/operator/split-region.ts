@@ -6,7 +6,10 @@ import type { Order } from './build';
 import type { BuildResult } from './build-result';
 import { refused } from './draft';
 
-/** One step, at the keys or where TiKV finds the middle. Source: create_operator.go, CreateSplitRegionOperator. */
+/**
+ * Creates a split at the given keys, or at the middle that TiKV finds. Source: create_operator.go,
+ * CreateSplitRegionOperator.
+ */
 export function createSplitRegion(order: Order, policy: SplitPolicy, splitKeys: readonly Key[]): BuildResult {
   const { region, description, kinds = [] } = order;
   if (isInJointState(region)) return refused('in-joint-state');

@@ -1,5 +1,5 @@
 /**
- * An operator while it is built: what is still to be done to the peers, what they are by then, and the steps so far.
+ * Holds the state of an operator under construction: the remaining changes, the current peers and the steps so far.
  * Source: tikv/pd pkg/schedule/operator/builder.go, prepareBuild and the exec functions.
  */
 import { mapped } from '../../../base/collections/mapped';
@@ -10,7 +10,7 @@ import type { Step } from '../model/step';
 import { downTimeMs } from '../store/state';
 import type { Draft, Peers } from './draft';
 
-/** By store, what is left to do. */
+/** The remaining changes, each keyed by store id. */
 export interface Todo {
   readonly add: Map<number, Peer>;
   readonly remove: Map<number, Peer>;
@@ -18,21 +18,21 @@ export interface Todo {
   readonly demote: Map<number, Peer>;
   readonly toWitness: Map<number, Peer>;
   readonly toNonWitness: Map<number, Peer>;
-  /** Voters that were demoted so that they could stop being a witness, and are voters again after. */
+  /** Voters that are demoted while they stop being witnesses, and are promoted again afterwards. */
   readonly promoteNonWitness: Map<number, Peer>;
 }
 
 const noPeers: readonly Peer[] = [];
 
-/** Ascending by store: PD goes through its maps in this order. */
+/** Returns the peers in ascending order of store id, the order in which PD iterates these maps. */
 export function ordered(peers: Peers): readonly Peer[] {
-  // Most of what there could be to do is not.
+  // Most of these maps are empty.
   if (peers.size === 0) return noPeers;
   const all = [...peers.values()];
   return all.length === 1 ? all : all.sort((a, b) => a.storeId - b.storeId);
 }
 
-/** How many changes are left. */
+/** Returns the number of remaining changes. */
 export function changesLeft({
   add,
   remove,
@@ -56,7 +56,7 @@ export class Work {
   readonly todo: Todo;
   readonly steps: Step[] = [];
   readonly kinds = new Set<OperatorKind>();
-  /** After how many steps a peer was there; those that were there before are not in it. */
+  /** For each added peer's store, the number of steps after which the peer exists. Original peers have no entry. */
   readonly addedAt = new Map<number, number>();
   currentLeader: number;
   targetLeader: number;
@@ -109,7 +109,7 @@ export class Work {
     this.todo.promote.delete(peer.storeId);
   }
 
-  /** The last of three steps: demoted, no witness any more, voter again. */
+  /** Promotes a former witness. This is the last of three steps: demote, switch to non-witness, promote. */
   promoteNonWitness(peer: Peer): void {
     this.steps.push({ type: 'PromoteLearner', toStore: peer.storeId, isWitness: false });
     this.current.set(peer.storeId, peer);
@@ -130,9 +130,9 @@ export class Work {
 }
 
 /**
- * Without joint consensus a voter becomes a learner by being removed and added. A witness that stays a voter is
- * demoted first: `target` then holds it as the learner that it is meanwhile, unless the target was written without the
- * peers' ids, for then PD notes it in a copy.
+ * Returns the changes from `origin` to `target`. Without joint consensus, a voter becomes a learner by removal and
+ * addition. A witness that becomes a full voter is demoted first. `target` is then updated to hold that temporary
+ * learner, unless its peer has a different id, in which case PD updates only a copy.
  */
 function difference(origin: Peers, target: Map<number, Peer>, isJoint: boolean): Todo {
   const todo: Todo = {
@@ -161,7 +161,7 @@ function difference(origin: Peers, target: Map<number, Peer>, isJoint: boolean):
   return todo;
 }
 
-/** What the peer is to become first. */
+/** Records the changes of one peer in `todo`, and returns the state that the peer takes first. */
 function compare(before: Peer, wanted: Peer, todo: Todo, isJoint: boolean): Peer {
   const { storeId } = before;
   const stopsBeingWitness = before.isWitness && !wanted.isWitness;

@@ -1,4 +1,7 @@
-/** The calls of PD's rule manager, as data. Source: tikv/pd pkg/schedule/placement/rule_manager.go. */
+/**
+ * Represents the calls of PD's rule manager as data, and applies them. Source: tikv/pd
+ * pkg/schedule/placement/rule_manager.go.
+ */
 import type { RuleGroup } from '../model/rule';
 import type { RuleError, RuleResult } from './rule-error';
 import { RulePatch, type RuleSet } from './rule-set';
@@ -15,7 +18,7 @@ export type BatchStep =
       readonly action: 'delete';
       readonly groupId: string;
       readonly id: string;
-      /** `id` is how the ids begin; only rules that were there before the batch are meant. */
+      /** True if `id` is a prefix of ids. It then matches only rules that existed before the batch. */
       readonly byPrefix: boolean;
     };
 
@@ -25,11 +28,11 @@ export type RuleChange =
   | { readonly do: 'batch'; readonly steps: readonly BatchStep[] }
   | { readonly do: 'setGroup'; readonly group: RuleGroup }
   | { readonly do: 'deleteGroup'; readonly id: string }
-  /** Takes the place of the groups' rules; with `override` of all that there is. */
+  /** Replaces the rules of these groups, or of all groups if `override` is set. */
   | { readonly do: 'setBundles'; readonly bundles: readonly RuleBundle[]; readonly override: boolean }
   | { readonly do: 'deleteBundle'; readonly id: string; readonly isPattern: boolean };
 
-/** The set after a change, or why PD refuses it; then nothing changes. */
+/** Returns the rule set after a change, or the reason why PD refuses the whole change. */
 export function changeRules(before: RuleSet, change: RuleChange, context: RuleContext): RuleResult<RuleSet> {
   const patch = new RulePatch(before);
   const error = noteChange(before, patch, change, context);

@@ -1,8 +1,8 @@
-/** The rules that a cluster has before anybody writes one. Source: placement/rule_manager.go, Initialize. */
+/** Creates the default placement rules of a cluster. Source: placement/rule_manager.go, Initialize. */
 import type { ReplicationConfig } from '../model/config';
 import type { Rule, RuleGroup } from '../model/rule';
 
-/** `pd/default` as the replication settings say; with witnesses allowed half of the copies are witnesses. */
+/** Returns `pd/default` for the replication settings. If witnesses are allowed, half of the copies are witnesses. */
 export function defaultRules(
   { maxReplicas, locationLabels, isolationLevel }: ReplicationConfig,
   allowsWitness: boolean,
@@ -26,10 +26,10 @@ export function defaultRules(
   return [voters, { ...voters, id: 'witness', isWitness: true, count: witnesses }];
 }
 
-/** The group of TiDB's rules for TiFlash. PD makes none of them itself. */
+/** The group of TiDB's rules for TiFlash. PD does not create these rules itself. */
 export const tiflashGroup: RuleGroup = { id: 'tiflash', index: 120, override: false };
 
-/** A table's copies on TiFlash: learners on stores of that engine. */
+/** Returns the rule for a table's TiFlash replicas: learners on stores with the engine `tiflash`. */
 export function tiflashRule(
   id: string,
   { startKey, endKey }: { readonly startKey: string; readonly endKey: string },

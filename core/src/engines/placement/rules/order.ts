@@ -1,17 +1,17 @@
 /**
- * The order of rules, and which of them apply where one overrides another.
- * Source: tikv/pd pkg/schedule/placement/rule.go, compareRule and prepareRulesForApply.
+ * Sorts rules and resolves overrides. Source: tikv/pd pkg/schedule/placement/rule.go, compareRule and
+ * prepareRulesForApply.
  */
 import type { Rule, RuleGroup } from '../model/rule';
 
-/** Groups by id. A group that is not in it has index 0 and overrides nothing. */
+/** Groups by id. A group without an entry has index 0 and overrides nothing. */
 export type Groups = ReadonlyMap<string, RuleGroup>;
 
 export function groupOf(groups: Groups, id: string): RuleGroup {
   return groups.get(id) ?? { id, index: 0, override: false };
 }
 
-/** PD compares text byte by byte; for text beyond the Basic Multilingual Plane UTF-16 would order otherwise. */
+/** Compares by code point, to match PD's byte order. UTF-16 order differs beyond the Basic Multilingual Plane. */
 export function compareText(a: string, b: string): number {
   const [left, right] = [[...a], [...b]];
   for (let at = 0; at < left.length && at < right.length; at++) {
@@ -21,7 +21,7 @@ export function compareText(a: string, b: string): number {
   return left.length - right.length;
 }
 
-/** By the group's index, the group, the rule's index and the rule. */
+/** Compares rules by group index, group id, rule index and rule id. */
 export function compareRules(groups: Groups, a: Rule, b: Rule): number {
   return (
     groupOf(groups, a.groupId).index - groupOf(groups, b.groupId).index ||
@@ -32,8 +32,8 @@ export function compareRules(groups: Groups, a: Rule, b: Rule): number {
 }
 
 /**
- * The rules that are left of a sorted list: one that overrides drops those of its group before it, a group that
- * overrides those of all groups before it.
+ * Returns the sorted rules that remain after overrides. An overriding rule drops the earlier rules of its group, and
+ * an overriding group drops the rules of all earlier groups.
  */
 export function rulesThatApply(sorted: readonly Rule[], groups: Groups): readonly Rule[] {
   let earlier: readonly Rule[] = [];

@@ -1,6 +1,7 @@
 /**
- * What becomes of the replication settings while placement rules are on: they live in the rule `pd/default`, and can be
- * changed only as long as that rule is what they say. Source: tikv/pd server/server.go, SetReplicationConfig.
+ * Applies a change of the replication settings. While placement rules are on, the settings are mirrored in the rule
+ * `pd/default`, and PD accepts a change only if that rule still matches them. Source: tikv/pd server/server.go,
+ * SetReplicationConfig.
  */
 import type { ReplicationConfig } from '../model/config';
 import type { Rule } from '../model/rule';
@@ -15,7 +16,7 @@ export type ReplicationChange =
   | { readonly ok: true; readonly rules: readonly Rule[] }
   | { readonly ok: false; readonly refusal: ReplicationRefusal };
 
-/** The rules after the change, or why PD refuses it. */
+/** Returns the rules after the change, or the reason why PD refuses it. */
 export function changeReplication(
   rules: readonly Rule[],
   before: ReplicationConfig,

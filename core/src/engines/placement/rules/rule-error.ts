@@ -1,4 +1,4 @@
-/** What PD refuses in rules, as a value: where it stands and with which figures. */
+/** Defines the errors with which PD refuses rules, each with its field and its figures. */
 
 /** PD's own name of the error, as in `[PD:placement:ErrRuleContent]`. */
 export type PdErrorName = 'ErrRuleContent' | 'ErrBuildRuleList' | 'ErrHexDecodingString' | 'ErrRegexp';
@@ -26,7 +26,7 @@ export type RuleErrorCode =
 export interface RuleError {
   readonly code: RuleErrorCode;
   readonly pd: PdErrorName;
-  /** The rule it is about, where it is about one. */
+  /** The rule that the error refers to, if any. */
   readonly rule?: { readonly groupId: string; readonly id: string };
   /** The key in PD's JSON, with the index of a constraint: `count`, `label_constraints.0.op`. */
   readonly field?: string;

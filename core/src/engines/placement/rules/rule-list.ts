@@ -1,6 +1,6 @@
 /**
- * The key space, cut wherever a rule starts or ends, with the rules of every piece.
- * Source: tikv/pd pkg/schedule/placement/rule_list.go and pkg/schedule/rangelist.
+ * Divides the key space at every key where a rule starts or ends, and lists the rules of each piece. Source: tikv/pd
+ * pkg/schedule/placement/rule_list.go and pkg/schedule/rangelist.
  */
 import type { RuleView } from '../model/cluster-view';
 import type { Key } from '../model/key';
@@ -11,15 +11,15 @@ import type { RuleError, RuleResult } from './rule-error';
 
 export interface RuleRange {
   readonly startKey: Key;
-  /** All rules over the range, in order. */
+  /** All rules that cover the range, in order. */
   readonly rules: readonly Rule[];
-  /** Those that are left after overrides. */
+  /** The rules that remain after overrides. */
   readonly applied: readonly Rule[];
 }
 
 export type RuleList = readonly RuleRange[];
 
-/** The list, or why PD refuses it as a whole. A gap before the first rule is not looked for, as in PD. */
+/** Returns the list, or the reason why PD refuses it. Like PD, it does not check for a gap before the first rule. */
 export function ruleList(rules: readonly Rule[], groups: Groups): RuleResult<RuleList> {
   if (rules.length === 0)
     return { ok: false, error: { code: 'no-rule-left', pd: 'ErrBuildRuleList', figures: {} } };
@@ -49,7 +49,7 @@ function problemOf(applied: readonly Rule[], startKey: Key, endKey: Key): RuleEr
   return count('leader') + count('voter') < 1 ? refuse('range-without-voter') : undefined;
 }
 
-/** How a decision looks at the list: a range that lies across a cut has no rules at all. */
+/** Returns the lookup interface of a list. A range that spans two pieces has no rules. */
 export function ruleView(list: RuleList): RuleView {
   return {
     rulesFor: (startKey, endKey) => pieceOf(list, startKey, endKey)?.applied ?? [],

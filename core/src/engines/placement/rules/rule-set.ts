@@ -1,18 +1,18 @@
-/** The rules and groups that PD keeps, and what an update makes of them. Source: placement/config.go. */
+/** Defines PD's set of rules and groups, and patches to that set. Source: placement/config.go. */
 import type { Rule, RuleGroup } from '../model/rule';
 import { compareRules, compareText, type Groups, groupOf } from './order';
 import type { RuleResult } from './rule-error';
 import { type RuleList, ruleList } from './rule-list';
 
 export interface RuleSet {
-  /** In PD's order. */
+  /** The rules in PD's order. */
   readonly rules: readonly Rule[];
-  /** By index, then id: those that have rules, or differ from a group that nobody named. */
+  /** The groups that have rules or non-default settings, ordered by index and then by id. */
   readonly groups: readonly RuleGroup[];
   readonly list: RuleList;
 }
 
-/** The set of rules and groups, or why PD would refuse them as a whole. */
+/** Returns the set of rules and groups, or the reason why PD would refuse it. */
 export function ruleSet(rules: readonly Rule[], groups: readonly RuleGroup[]): RuleResult<RuleSet> {
   const kept = new Map(groups.filter(isNotable).map((group) => [group.id, group]));
   const list = ruleList(rules, kept);
@@ -32,7 +32,7 @@ function isNotable({ index, override }: RuleGroup): boolean {
   return index !== 0 || override;
 }
 
-/** What an update changes, by the names of rules and groups: the last word on each counts, null deletes a rule. */
+/** The pending changes of an update, by rule and group name. The last change of each wins, and null deletes a rule. */
 export class RulePatch {
   private readonly rules = new Map<string, Rule | null>();
   private readonly groups = new Map<string, RuleGroup>();
@@ -51,7 +51,7 @@ export class RulePatch {
     this.groups.set(group.id, group);
   }
 
-  /** Back to index 0 and no override; its rules stay. */
+  /** Resets a group to index 0 and no override. Its rules remain. */
   deleteGroup(id: string): void {
     this.setGroup({ id, index: 0, override: false });
   }

@@ -1,6 +1,4 @@
-/**
- * What PD asks of a rule before it takes it, in PD's order. Source: pkg/schedule/placement/rule_manager.go, adjustRule.
- */
+/** Validates a rule with PD's checks, in PD's order. Source: pkg/schedule/placement/rule_manager.go, adjustRule. */
 import { decodeKey } from '../encoded-key';
 import { matchesConstraints } from '../label-constraint';
 import type { Key } from '../model/key';
@@ -14,7 +12,7 @@ import {
 import type { Store } from '../model/store';
 import type { RuleError, RuleErrorCode, RuleResult } from './rule-error';
 
-/** A rule as somebody writes it: roles and operators may be anything, keys any text. */
+/** A rule before validation. Its role, operators and keys may be any text. */
 export interface RuleDraft extends Omit<Rule, 'role' | 'labelConstraints'> {
   readonly role: string;
   readonly labelConstraints: readonly ConstraintDraft[];
@@ -27,16 +25,16 @@ export interface ConstraintDraft {
 }
 
 export interface RuleContext {
-  /** `table`, `txn`: keys have to be encoded; `raw` and anything else: they do not. */
+  /** PD's `key-type`. With `table` or `txn`, keys must be encoded; with other values they need not be. */
   readonly keyType: string;
   readonly maxReplicas: number;
-  /** With none, as in a cluster that starts, a rule need not match any. */
+  /** A rule must match one of these stores, unless the list is empty, as in a cluster that is starting. */
   readonly stores: readonly Store[];
-  /** The group of the bundle that the rule comes in. */
+  /** The group of the bundle that contains the rule. */
   readonly groupId?: string;
 }
 
-/** The rule, or the first thing that PD would refuse. */
+/** Returns the validated rule, or the first error that PD would report. */
 export function validateRule(draft: RuleDraft, context: RuleContext): RuleResult<Rule> {
   const check = new RuleChecks(draft, context);
   const error = check.first();
@@ -78,7 +76,7 @@ class RuleChecks {
     return undefined;
   }
 
-  /** The rule as PD keeps it; asked for only where nothing was wrong. */
+  /** Returns the rule as PD stores it. Call it only after `first` found no error. */
   rule(): Rule {
     const { draft, groupId, startKey, endKey } = this;
     return {

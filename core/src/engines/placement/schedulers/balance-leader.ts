@@ -1,6 +1,6 @@
 /**
- * Moves leaders from stores with many to stores with few, by turns out of the fullest and into the emptiest.
- * Source: tikv/pd pkg/schedule/schedulers/balance_leader.go.
+ * Moves leaders from stores with many to stores with few. It alternates between moving out of the fullest store and
+ * into the emptiest. Source: tikv/pd pkg/schedule/schedulers/balance_leader.go.
  */
 import { mapped } from '../../../base/collections/mapped';
 import { regionDownFilter, regionPendingFilter, regionRefusal } from '../filter/region-filter';
@@ -21,17 +21,17 @@ const name = 'balance-leader-scheduler';
 const storeFilters = [storeStateFilter({ transferLeader: true }), specialUseFilter()];
 const regionFilters = [regionPendingFilter, regionDownFilter];
 
-/** As many operators as PD makes in a round where nothing else is configured. */
+/** The default number of operators in one round. */
 export const balanceLeaderBatch = 4;
 
-/** Up to `batch` operators, each for another Region. */
+/** Returns up to `batch` operators, each for a different Region. */
 export function balanceLeader(asked: Scheduling, batch: number): readonly Operator[] {
   const { view } = asked;
   const scheduling = { ...asked, influence: asked.influence.copy() };
   const balance: Balance = { resource: 'leader', policy: view.config.schedule.leaderSchedulePolicy };
   const score = (store: Store) => orderScore(scheduling, balance, store);
   const ends = selectEnds(view, storeFilters, name);
-  // Older versions take leaders also from stores that are no source.
+  // Older versions also take leaders from stores that fail the source filters.
   const movable = view.profile.balanceLeaderChecksSourceOfInward ? ends : { ...ends, sources: view.stores };
   const worth = new Worth(scheduling, balance, movable);
   if (!worth.ofAny()) return [];
@@ -57,14 +57,14 @@ export function balanceLeader(asked: Scheduling, batch: number): readonly Operat
 interface Round {
   readonly scheduling: Scheduling;
   readonly balance: Balance;
-  /** Regions that have an operator of this round. */
+  /** The Regions that already have an operator in this round. */
   readonly used: Set<number>;
-  /** Of the sources and of the targets. */
+  /** The source stores and the target stores. */
   readonly lists: readonly [CandidateStores, CandidateStores];
   readonly worth: Worth;
 }
 
-/** What the operator will do counts from now on. */
+/** Adds an operator's influence to the round, and sorts the affected stores again. */
 function note({ scheduling, used, lists, worth }: Round, operator: Operator): void {
   const region = scheduling.regions.region(operator.regionId);
   const moved: number[] = [];
@@ -77,13 +77,13 @@ function note({ scheduling, used, lists, worth }: Round, operator: Operator): vo
   for (const [at, list] of lists.entries()) list.resort(stores, positions[at] ?? []);
 }
 
-/** To the follower's store with the fewest leaders that is worth it. */
+/** Transfers a leader from `source` to the follower's store with the lowest score, if that improves the balance. */
 function transferOut(round: Round, source: Store): Operator | undefined {
   const { scheduling, balance, worth } = round;
   if (!worth.ofGiving(source, round.lists[1].current)) return undefined;
   const { view } = scheduling;
   return searchOn(scheduling, source.id, 'leader', (region) => {
-    // The scores refuse most Regions, and cost far less than the filters.
+    // Check the scores first: they reject most Regions and cost far less than the filters.
     const worthy = followerStores(view, region).filter((target) => worth.ofMove(source, target));
     if (worthy.length === 0 || !isMovable(round, region)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];

@@ -30,24 +30,24 @@ const name = 'balance-region-scheduler';
 const balance: Balance = { resource: 'region', policy: 'size' };
 const storeFilters = [storeStateFilter({ moveRegion: true }), specialUseFilter()];
 
-/** In PD's order; what lags is moved first, since its disk may be too slow. */
+/** The order in which PD tries peers. Pending peers come first, because their disk may be too slow. */
 const classes: readonly PeerClass[] = ['pending', 'follower', 'leader', 'learner'];
 
 interface Round {
   readonly scheduling: Scheduling;
   readonly worth: Worth;
-  /** The sources that were not tried yet, the emptiest first, in groups of equals. */
+  /** The untried sources in groups of equal score, the emptiest first. */
   readonly byFill: readonly (readonly Store[])[];
   readonly targets: ReadonlySet<Store>;
 }
 
-/** One operator at the most. */
+/** Runs one round and returns at most one operator. */
 export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
   const operator = new RegionBalancer(scheduling).next();
   return operator === undefined ? [] : [operator];
 }
 
-/** Rounds on one view. Between them, only the stores of the last operator are scored again. */
+/** Runs several rounds on one view. Between rounds, only the stores of the last operator are scored again. */
 export class RegionBalancer {
   private readonly worth: Worth;
   private readonly targets: ReadonlySet<Store>;
@@ -62,7 +62,7 @@ export class RegionBalancer {
     this.sort();
   }
 
-  /** The operator of one round. A store that may not be a source is no target either; the emptiest is no source. */
+  /** Returns the operator of one round. Targets must also pass the source filters; the emptiest store is never a source. */
   next(): Operator | undefined {
     const { scheduling, worth, targets, scored } = this;
     const { choose, fruitless } = scheduling;
@@ -86,7 +86,7 @@ export class RegionBalancer {
     return undefined;
   }
 
-  /** The operator runs: what it will do counts from now on. */
+  /** Adds the influence of a started operator, and scores its stores again. */
   note(operator: Operator, region: Region): void {
     const { scheduling } = this;
     const ids = scheduling.influence.add(operator, region);
@@ -124,7 +124,7 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
   return undefined;
 }
 
-/** The stores to which a move is worth it, the emptiest first, in groups of equals. They are the same for every Region. */
+/** Returns the targets that improve the balance for any Region of `source`, in groups of equal score, emptiest first. */
 function worthyTargets({ worth, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
   const groups: Store[][] = [];
   const isWorthy = (target: Store) => worth.ofMove(source, target) && targets.has(target);
@@ -132,7 +132,7 @@ function worthyTargets({ worth, byFill, targets }: Round, source: Store): readon
   return groups;
 }
 
-/** To the emptiest store that keeps the placement. */
+/** Returns the operators that move a peer to one of the emptiest stores that keep the placement valid. */
 function transferPeer(
   view: ClusterView,
   region: Region,
@@ -147,7 +147,7 @@ function transferPeer(
   const isAllowed = (target: Store) => passes(view, filters, 'target', target, name);
   const best = targets.find((group) => group.some(isAllowed));
   if (best === undefined || !isMovable(region)) return [];
-  // Where the operator cannot be built PD gives the Region up.
+  // If the operator cannot be built, PD skips the Region.
   return best.filter(isAllowed).flatMap((target) => {
     const peer = { id: 0, storeId: target.id, role: old.role, isWitness: false };
     const order = { view, region, description: name, kinds: ['region'] } as const;

@@ -1,4 +1,4 @@
-/** Whether moving a resource between two stores brings them nearer, with what runs already in mind. */
+/** Decides whether a move between two stores improves their balance, taking running operators into account. */
 
 import { rememberedPair } from '../../../base/collections/remembered';
 import { type StoreFilter, selectStores } from '../filter/store-filter';
@@ -13,12 +13,12 @@ import {
 } from '../score/tolerance';
 import type { Scheduling } from './scheduling';
 
-/** The score by which stores are put in order: with the influence of running operators, without tolerance. */
+/** Returns the score by which stores are sorted. It includes the influence of running operators, but no tolerance. */
 export function orderScore({ view, influence }: Scheduling, balance: Balance, store: Store): number {
   return resourceScore(view.config, balance, store, influence.on(store.id, balance));
 }
 
-/** The stores that something may go from, and those that it may go to. */
+/** The stores that can be sources of a move, and those that can be targets. */
 export interface Ends {
   readonly sources: readonly Store[];
   readonly targets: ReadonlySet<Store>;
@@ -28,7 +28,7 @@ const ends = rememberedPair(
   (view: ClusterView, filters: readonly StoreFilter[]): Ends => endsOf(view, filters, ''),
 );
 
-/** Those that pass the filters; looked up once for a view that nobody listens to. */
+/** Returns the sources and targets that pass the filters. The result is cached unless the view is traced. */
 export function selectEnds(view: ClusterView, filters: readonly StoreFilter[], scope: string): Ends {
   return view.trace === undefined ? ends(view, filters) : endsOf(view, filters, scope);
 }
@@ -40,10 +40,10 @@ function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: strin
   };
 }
 
-/** What moves are worth. `forget` keeps it right when an operator is added to the influence. */
+/** Decides whether moves improve the balance, with cached scores. Call `forget` after the influence changes. */
 export class Worth {
   private readonly tolerance: number;
-  /** By the id of a store. */
+  /** The cached score of each store after giving up (`giving`) or receiving (`taking`) one move, by store id. */
   private readonly giving: (number | undefined)[] = [];
   private readonly taking: (number | undefined)[] = [];
   private leastTaking: number | undefined;
@@ -59,7 +59,7 @@ export class Worth {
     this.tolerance = tolerantResource(balance, ratio, averageRegionSizeMib);
   }
 
-  /** The influence on these stores has changed. */
+  /** Invalidates the cached scores of stores whose influence has changed. */
   forget(storeIds: Iterable<number>): void {
     for (const id of storeIds) {
       this.giving[id] = undefined;
@@ -72,27 +72,27 @@ export class Worth {
     return this.scoreOf(source, -1) > this.scoreOf(target, 1);
   }
 
-  /** Whether any move could be worth it: if not, no store has to be looked at. */
+  /** Returns true if any move could improve the balance. If not, the caller can skip all stores. */
   ofAny(): boolean {
     return this.most() > this.least();
   }
 
   /**
-   * Whether a move from this store could be worth it: if not, no Region has to be looked at. All targets are asked only
-   * where the likely one would not take anything.
+   * Returns true if a move from `source` could improve the balance. If not, the caller can skip its Regions. Tries
+   * the `likely` target first, to avoid scoring all targets.
    */
   ofGiving(source: Store, likely: Store | undefined): boolean {
     const isLikely = likely !== undefined && this.ofMove(source, likely);
     return isLikely || this.scoreOf(source, -1) > this.least();
   }
 
-  /** The same for moves to this one. */
+  /** Returns true if a move to `target` could improve the balance. Tries the `likely` source first. */
   ofTaking(target: Store, likely: Store | undefined): boolean {
     const isLikely = likely !== undefined && this.ofMove(likely, target);
     return isLikely || this.most() > this.scoreOf(target, 1);
   }
 
-  /** What the store that has most would be left with. */
+  /** Returns the highest score that any source would have after a move. */
   private most(): number {
     this.mostGiving ??= this.extreme(this.ends.sources, -1, Math.max);
     return this.mostGiving;

@@ -1,6 +1,6 @@
 /**
- * Stores in order of a score that changes as operators are made, and the place that has been reached in them.
- * Source: tikv/pd pkg/schedule/schedulers/balance_leader.go, candidateStores.
+ * Keeps stores sorted by a score that changes as operators are created, with a cursor into the list. Source: tikv/pd
+ * pkg/schedule/schedulers/balance_leader.go, candidateStores.
  */
 import type { Store } from '../model/store';
 
@@ -33,12 +33,12 @@ export class CandidateStores {
     this.index++;
   }
 
-  /** Where the stores stand as long as the scores are the old ones. One that is not in the list is taken for its neighbour. */
+  /** Returns the positions of stores; call it before their scores change. An absent store gets a neighbour's position. */
   positionsOf(stores: readonly Store[]): readonly number[] {
     return this.current === undefined ? [] : stores.map((store) => this.positionOf(this.candidate(store)));
   }
 
-  /** Looks at the scores of these stores again, and moves those at the places to where they belong now. */
+  /** Scores `stores` again, and moves the entries at `positions` to their new places. */
   resort(stores: readonly Store[], positions: readonly number[]): void {
     for (const store of stores) {
       const candidate = this.stores.find((one) => one.store === store);
@@ -51,7 +51,7 @@ export class CandidateStores {
     return { store, score: this.score(store) };
   }
 
-  /** Of equals the one with the larger id comes first: it is the newer one. */
+  /** Compares two candidates. On a tie the store with the larger id comes first, because it is newer. */
   private isBefore(a: Candidate, b: Candidate): boolean {
     const further = this.sign * (a.score - b.score);
     return Math.abs(further) <= sameScore ? a.store.id > b.store.id : further < 0;
@@ -78,7 +78,7 @@ export class CandidateStores {
       if (after === undefined || this.isBefore(store, after)) break;
       this.swap(at, ++at);
     }
-    // PD leaves the first place to the sort of the next round.
+    // PD never moves a store into the first position; the sort of the next round does that.
     for (;;) {
       const before = this.stores[at - 1];
       if (at <= 1 || before === undefined || !this.isBefore(store, before)) break;

@@ -1,20 +1,20 @@
 /**
- * PD's schedulers as a table: their names, and which versions run them without being asked.
- * Source: tikv/pd pkg/schedule/types/type.go and config/config.go DefaultSchedulers.
+ * Lists PD's schedulers, and the versions that run each by default. Source: tikv/pd pkg/schedule/types/type.go and
+ * config/config.go DefaultSchedulers.
  */
 import { atLeast, broughtBy } from '../../../base/facts/versions';
 
-/** Versions by which PD runs a scheduler without being asked: `DefaultSchedulers` at the tags v5.0.0 to v8.5.7. */
+/** The versions in which a scheduler runs by default, from `DefaultSchedulers` at the tags v5.0.0 to v8.5.7. */
 export interface DefaultVersions {
   readonly since: string;
-  /** The first that do not, as `broughtBy` reads them. */
+  /** The first release of each branch that no longer runs it by default, in the format of `broughtBy`. */
   readonly until?: readonly string[];
 }
 
 export interface SchedulerRow {
-  /** As `schedulers-v2` of PD's configuration spells it. */
+  /** The name in `schedulers-v2` of PD's configuration. */
   readonly type: string;
-  /** As `pd-ctl scheduler show` and the operators spell it. */
+  /** The name in `pd-ctl scheduler show` and in operators. */
   readonly name: string;
   readonly defaults?: DefaultVersions;
 }
@@ -52,7 +52,7 @@ export function schedulerOf(type: string): SchedulerRow | undefined {
   return schedulerCatalogue.find((found) => found.type === type);
 }
 
-/** The schedulers that PD of this version runs though nobody asked for them. */
+/** Returns the schedulers that this version of PD runs by default. */
 export function defaultSchedulersOf(version: string): readonly SchedulerRow[] {
   return schedulerCatalogue.filter(
     ({ defaults }) =>

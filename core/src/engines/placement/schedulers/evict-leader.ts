@@ -1,5 +1,5 @@
 /**
- * Takes all leaders off a store, as before a restart; while it runs PD sends none there.
+ * Moves all leaders off a store, for example before a restart. While it runs, PD sends no leaders to that store.
  * Source: tikv/pd pkg/schedule/schedulers/evict_leader.go.
  */
 
@@ -16,13 +16,13 @@ import { followerStores, regionsOn, type Scheduling } from './scheduling';
 const name = 'evict-leader-scheduler';
 const state = storeStateFilter({ transferLeader: true });
 
-/** Operators of a round where nothing else is configured. */
+/** The default number of operators in one round. */
 export const evictLeaderBatch = 3;
 
-/** The stores, each with the ranges whose leaders have to go. */
+/** The key ranges whose leaders are evicted, by store id. */
 export type EvictedStores = ReadonlyMap<number, readonly KeyRange[]>;
 
-/** Urgent operators, each for another Region, that name every store that would do. */
+/** Returns urgent leader transfers, each for a different Region and with all acceptable targets. */
 export function evictLeader(
   scheduling: Scheduling,
   stores: EvictedStores,
@@ -47,7 +47,7 @@ function evictOnce(scheduling: Scheduling, storeId: number): readonly Operator[]
   const targets = selectStores(view, followerStores(view, region), [...excluded, state], 'target', name);
   const target = choose(targets);
   if (target === undefined) return [];
-  // All are named, for versions of TiKV that choose themselves.
+  // List all targets, for versions of TiKV that choose one themselves.
   const all = targets.map(({ id }) => id);
   const result = createTransferLeader({ view, region, description: name, kinds: ['leader'] }, target.id, all);
   return result.ok ? [{ ...result.operator, priority: 'urgent' }] : [];

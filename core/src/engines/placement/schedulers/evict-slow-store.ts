@@ -1,7 +1,7 @@
 /**
- * Takes the leaders off a store whose disk is slow, one store at a time, until it has been fast for a while.
- * Source: tikv/pd pkg/schedule/schedulers/evict_slow_store.go. Slow networks (`enable-network-slow-store`, off by
- * default) are not looked at.
+ * Evicts the leaders of one store with a slow disk until it has been fast for a while. Source: tikv/pd
+ * pkg/schedule/schedulers/evict_slow_store.go. Slow networks (`enable-network-slow-store`, off by default) are not
+ * modelled.
  */
 import type { ClusterView } from '../model/cluster-view';
 import { isSlow, isUp } from '../store/state';
@@ -11,7 +11,10 @@ const evictScore = 100;
 const recoverScore = 1;
 
 export interface EvictSlowStoreConfig {
-  /** How long the store has to be fast. PD raised it from ten minutes in 2025; versions before know none. */
+  /**
+   * How long the store must stay fast before its release. PD raised it from ten minutes in 2025; old versions do not
+   * wait.
+   */
   readonly recoveryMs: number;
   readonly batch: number;
 }
@@ -19,11 +22,11 @@ export interface EvictSlowStoreConfig {
 export const defaultEvictSlowStore: EvictSlowStoreConfig = { recoveryMs: 1_800_000, batch: evictLeaderBatch };
 
 export interface EvictSlowStoreState {
-  /** The store that is marked as evicted; other schedulers bring no leader there. */
+  /** The store that is marked as evicted. Other schedulers send no leaders to it. */
   readonly evicted: number | null;
-  /** Since when it is evicted, or is fast again, or slow again. */
+  /** The time of the last change: the eviction, a recovery or a relapse. */
   readonly sinceMs: number;
-  /** It was fast the last time. PD does not forget this when it lets a store go. */
+  /** True if the store was fast at the last check. PD does not reset this flag when it releases a store. */
   readonly isRecovered: boolean;
 }
 
@@ -52,7 +55,7 @@ export function stepEvictSlowStore(
   return state.evicted === null ? captureSlowStore(state, view) : watch(state, state.evicted, view, config);
 }
 
-/** Two that are slow are not a slow disk. */
+/** Evicts a store if it is the only slow one and its score has reached 100. Several slow stores suggest another cause. */
 export function captureSlowStore(
   state: EvictSlowStoreState,
   view: Pick<ClusterView, 'stores' | 'nowMs'>,

@@ -1,18 +1,18 @@
-/** The Regions of a cluster by store and by what their peer there is. Source: tikv/pd pkg/core/region.go, RegionsInfo. */
+/** Indexes the Regions of a cluster by store and by class of peer. Source: tikv/pd pkg/core/region.go, RegionsInfo. */
 import { mapped } from '../../../base/collections/mapped';
 import { beforeEnd, endsWithin } from '../model/key';
 import { isLearner, type Region } from '../model/region';
 import type { KeyRange } from '../ranges';
 
-/** What a store has of a Region. A pending peer counts as that besides being what it is. */
+/** The class of a peer. A pending peer or a witness is also listed under its role. */
 export type PeerClass = 'leader' | 'follower' | 'learner' | 'witness' | 'pending';
 
-/** Places in the list of all Regions, ascending. Numbers are much quicker to insert and to search than objects. */
+/** Positions in the list of all Regions, ascending. Numbers are much faster to insert and search than objects. */
 type Classes = Record<PeerClass, number[]>;
 
 export class RegionIndex {
   private list: Region[] | undefined;
-  /** By Region, its place in the list; made once something is looked up. */
+  /** The position of each Region in the list, by id. It is built on the first lookup. */
   private places: Map<number, number> | undefined;
   private readonly stores = new Map<number, Classes>();
   private readonly peerCounts = new Map<number, number>();
@@ -34,7 +34,7 @@ export class RegionIndex {
     return this.regions.length;
   }
 
-  /** MiB, truncated as PD does; 0 without a Region. */
+  /** The mean Region size in MiB, truncated as in PD. 0 if there are no Regions. */
   get averageSizeMib(): number {
     return this.regions.length === 0 ? 0 : Math.trunc(this.sizeMib / this.regions.length);
   }
@@ -43,10 +43,7 @@ export class RegionIndex {
     return this.regions[this.placeOf(id)];
   }
 
-  /**
-   * Puts a Region in the place of its former self; all is then as if the index were made anew.
-   * A Region that is not there is an error of the caller.
-   */
+  /** Replaces a Region, with the same result as rebuilding the index. Throws if `before` is not in the index. */
   replace(before: Region, after: Region): void {
     const place = this.placeOf(before.id);
     const known = this.regions[place];
@@ -73,7 +70,7 @@ export class RegionIndex {
     for (const list of left) list.splice(firstFrom(list, place), 1);
   }
 
-  /** Puts a new Region after all others. */
+  /** Appends a new Region. */
   add(region: Region): void {
     this.list ??= [...this.given];
     this.places?.set(region.id, this.list.length);
@@ -82,12 +79,12 @@ export class RegionIndex {
     for (const list of this.listsOf(region, 1)) list.push(this.list.length - 1);
   }
 
-  /** Those that lie within one of the ranges. */
+  /** Returns the Regions with a peer of this class on a store that lie within one of the ranges. */
   on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
     return this.regionsAt(this.placesOn(storeId, peerClass, ranges));
   }
 
-  /** The same as positions in `regions`. */
+  /** Returns the positions in `regions` of the Regions that `on` returns. */
   placesOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
     const found = this.stores.get(storeId)?.[peerClass] ?? [];
     if (ranges.some(({ startKey, endKey }) => startKey === '' && endKey === '')) return found;
@@ -102,13 +99,13 @@ export class RegionIndex {
     return mapped(places, (place) => regions[place]).filter((region) => region !== undefined);
   }
 
-  /** The most peers that any store has, which widens PD's tolerance. */
+  /** The highest number of peers on any store. PD's tolerance grows with it. */
   get maxPeerCount(): number {
     this.mostPeers ??= Math.max(0, ...this.peerCounts.values());
     return this.mostPeers;
   }
 
-  /** Where the Region belongs, once for each; its peers are counted in or out on the way. */
+  /** Returns the lists that a Region belongs in, and adds `sign` to the peer counts of its stores. */
   private listsOf(region: Region, sign: 1 | -1): number[][] {
     const lists: number[][] = [];
     for (const peer of region.peers) {
@@ -139,7 +136,7 @@ export class RegionIndex {
   }
 }
 
-/** The index of the first of a list that stands at the place or after it. */
+/** Returns the index of the first element of a sorted list that is at least `place`. */
 function firstFrom(list: readonly number[], place: number): number {
   let low = 0;
   let high = list.length;
@@ -151,7 +148,7 @@ function firstFrom(list: readonly number[], place: number): number {
   return low;
 }
 
-/** Whether the whole Region lies in the range. */
+/** Returns true if the whole Region lies in the range. */
 export function isWithin({ startKey, endKey }: Region, range: KeyRange): boolean {
   return startKey >= range.startKey && beforeEnd(startKey, range.endKey) && endsWithin(endKey, range.endKey);
 }

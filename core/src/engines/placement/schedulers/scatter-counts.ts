@@ -1,4 +1,4 @@
-/** How many peers and leaders of a group each store has been given. */
+/** Counts the peers and leaders of a scatter group that each store has received. */
 
 import { noSpecialEngine } from '../filter/simple';
 import { matchesConstraint } from '../label-constraint';
@@ -7,14 +7,14 @@ import type { Store } from '../model/store';
 import { engineKey, labelValue } from '../store/label';
 
 export interface GroupCounts {
-  /** By engine, empty for TiKV; then by store. */
+  /** The peer counts by engine (the empty string for TiKV), and then by store id. */
   readonly peers: ReadonlyMap<string, ReadonlyMap<number, number>>;
   readonly leaders: ReadonlyMap<number, number>;
 }
 
 export const noCounts: GroupCounts = { peers: new Map(), leaders: new Map() };
 
-/** The counts with one more Region. */
+/** Returns the counts with one more Region. */
 export function withRegion(
   counts: GroupCounts,
   view: ClusterView,

@@ -1,6 +1,6 @@
 /**
- * Scatters Regions of one group over the stores, so that each store gets as many: for freshly split ones, before data is
- * loaded. Source: tikv/pd pkg/schedule/scatter/region_scatterer.go.
+ * Scatters a group of Regions evenly over the stores, typically after a split and before data is loaded. Source:
+ * tikv/pd pkg/schedule/scatter/region_scatterer.go.
  */
 
 import type { Choose } from '../choice';
@@ -37,11 +37,11 @@ export type Scattered =
 export interface ScatterInput {
   readonly view: ClusterView;
   readonly choose: Choose;
-  /** What the group's Regions have been given so far. */
+  /** The peers and leaders of the group that each store has received so far. */
   readonly counts: GroupCounts;
 }
 
-/** No operator where the Region stands well already; the counts know of it all the same. */
+/** Scatters one Region. If it is already well placed there is no operator, but the counts still include it. */
 export function scatterRegion(region: Region, input: ScatterInput): Scattered {
   const { view, counts } = input;
   const fail = (code: ScatterFailure): Scattered => ({ ok: false, code, counts });
@@ -90,14 +90,14 @@ class Plan {
     this.scatter(this.peersOf(''), engineFilter(noSpecialEngine), '');
   }
 
-  /** Of the stores that may lead one with the fewest leaders of the group. */
+  /** Returns one of the eligible stores with the fewest leaders of the group. */
   leader(): number | undefined {
     const { counts, choose } = this.input;
     const fewest = Math.min(...this.leaderStores.map((id) => counts.leaders.get(id) ?? 0));
     return choose([...new Set(this.leaderStores)].filter((id) => (counts.leaders.get(id) ?? 0) === fewest));
   }
 
-  /** Peers on TiFlash are scattered among its stores alone. */
+  /** Scatters the peers of other engines, such as TiFlash, each among the stores of its own engine. */
   others(): void {
     const engines = new Set(
       this.region.peers.map(({ storeId }) => engineGroupOf(this.input.view.store(storeId))),
@@ -143,7 +143,7 @@ class Plan {
       const chosen = this.fewest(peer, filters, group);
       this.targets.set(chosen.storeId, chosen);
       this.selected.add(chosen.storeId);
-      // The place of another peer: that one stays where it is, and this one is placed again.
+      // The chosen store already holds another peer of the Region. That peer stays, and this one is placed again.
       if (chosen.storeId !== peer.storeId && peers.some(({ storeId }) => storeId === chosen.storeId))
         continue;
       this.selected.add(peer.storeId);
@@ -152,7 +152,7 @@ class Plan {
     }
   }
 
-  /** The store with the fewest peers of the group that passes; the peer stays where its store has no more. */
+  /** Returns a peer on the eligible store with the fewest peers of the group, or `peer` itself if its store has no more. */
   private fewest(peer: Peer, filters: readonly StoreFilter[], group: string): Peer {
     const { view, counts, choose } = this.input;
     const placed = counts.peers.get(group) ?? new Map<number, number>();

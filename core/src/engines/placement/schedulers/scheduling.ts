@@ -1,4 +1,4 @@
-/** What every scheduler looks at, and how it finds a Region among those of equal right. */
+/** Defines the context of all schedulers, and how they pick one of several equally eligible Regions. */
 import { mapped } from '../../../base/collections/mapped';
 import type { Choose } from '../choice';
 import { type RegionFilter, regionRefusal } from '../filter/region-filter';
@@ -11,8 +11,8 @@ import type { KeyRange } from '../ranges';
 import type { PeerClass, RegionIndex } from './region-index';
 
 /**
- * Finds a Region for which there is an operator. `regions` are positions in the index. `attempt` gives the operators of
- * equal right for one of them, none where it does not do; so does the search.
+ * Returns an operator for one of `regions`, which are positions in the index, or undefined. `attempt` returns the
+ * equally valid operators for a Region, or an empty list if the Region is not suitable.
  */
 export type Search = (
   regions: readonly number[],
@@ -20,13 +20,13 @@ export type Search = (
   attempt: (region: number) => readonly Operator[],
 ) => Operator | undefined;
 
-/** Looks at all: chance decides only among those that would do. */
+/** Tries every Region, and chooses among all resulting operators. */
 export const searchAll: Search = (regions, choose, attempt) => choose(regions.flatMap(attempt));
 
 /** How often PD draws another Region before it turns to the next store. */
 export const maxTries = 10;
 
-/** Draws as PD does, at most ten times and with repetition, so that it may miss the one that would do. */
+/** Draws at most ten Regions with repetition, as PD does, so it may miss a suitable Region. */
 export const searchSome: Search = (regions, choose, attempt) => {
   for (let tries = 0; tries < maxTries && regions.length > 0; tries++) {
     const region = choose(regions);
@@ -41,17 +41,17 @@ export interface Scheduling {
   readonly regions: RegionIndex;
   readonly choose: Choose;
   readonly search: Search;
-  /** Of the operators that run. */
+  /** The influence of the running operators. */
   readonly influence: Influence;
   readonly averageRegionSizeMib: number;
   readonly ranges: readonly KeyRange[];
-  /** Sources where balance-region found nothing. It adds to them and skips them, much as PD lowers their `retryQuota`. */
+  /** The sources on which balance-region found no move. It skips them later, much as PD lowers their `retryQuota`. */
   readonly fruitless?: Set<number>;
 }
 
 export const allKeys: readonly KeyRange[] = [{ startKey: '', endKey: '' }];
 
-/** The Regions of a class on a store that pass every filter. */
+/** Returns the Regions of a class on a store that pass every filter. */
 export function regionsOn(
   { view, regions, ranges }: Pick<Scheduling, 'view' | 'regions' | 'ranges'>,
   storeId: number,
@@ -63,7 +63,7 @@ export function regionsOn(
     .filter((region) => regionRefusal(view, region, filters) === undefined);
 }
 
-/** Searches the Regions of a class on a store. Only those that are drawn go through `attempt`. */
+/** Searches the Regions of a class on a store. Calls `attempt` only for the Regions that the search draws. */
 export function searchOn(
   { regions, ranges, search, choose }: Scheduling,
   storeId: number,
@@ -76,13 +76,13 @@ export function searchOn(
   });
 }
 
-/** The stores of the voters that do not lead. */
+/** Returns the stores of the voters other than the leader. */
 export function followerStores(view: ClusterView, region: Region): readonly Store[] {
   const followers = region.peers.filter((peer) => !isLearner(peer) && peer.id !== region.leader?.id);
   return storesOfPeers(view, followers);
 }
 
-/** In groups of equal score, since PD leaves to chance in which order equals come. */
+/** Returns the items sorted into groups of equal score, because PD's order within such a group is random. */
 export function tiers<T>(
   items: readonly T[],
   score: (item: T) => number,
@@ -99,7 +99,7 @@ export interface Scored<T> {
   score: number;
 }
 
-/** Groups the neighbours with equal scores. */
+/** Groups adjacent items with equal scores. */
 export function equalsOf<T>(scored: readonly Scored<T>[]): T[][] {
   const groups: T[][] = [];
   let last = Number.NaN;

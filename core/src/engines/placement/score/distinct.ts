@@ -1,9 +1,9 @@
-/** How well stores are kept apart. Source: tikv/pd pkg/core/store.go and pkg/schedule/placement/fit.go. */
+/** Scores how far apart stores are. Source: tikv/pd pkg/core/store.go and pkg/schedule/placement/fit.go. */
 import { mapped } from '../../../base/collections/mapped';
 import { type LocationCode, type LocationCodes, locationCodes } from '../location-codes';
 import type { Store } from '../model/store';
 
-/** How far a store is from others, summed; itself among them does not count. */
+/** Returns the sum of a store's distances from `others`, skipping the store itself. */
 export function distinctScore(labels: readonly string[], others: readonly Store[], store: Store): number {
   if (labels.length === 0) return 0;
   const codes = locationCodes(labels);
@@ -13,7 +13,7 @@ export function distinctScore(labels: readonly string[], others: readonly Store[
   return score;
 }
 
-/** How far stores are from one another, over all pairs. */
+/** Returns the sum of the distances of all pairs of stores. */
 export function isolationScore(stores: readonly Store[], labels: readonly string[]): number {
   const codes = locationCodes(labels);
   return sumOfPairs(
@@ -22,7 +22,7 @@ export function isolationScore(stores: readonly Store[], labels: readonly string
   );
 }
 
-/** The same with another store in the place of the one with the id `replaced`. Schedulers try many for one Region. */
+/** Returns a function that gives the isolation score if a store replaces `replaced`. Schedulers try many for one Region. */
 export function isolationScoreWith(
   stores: readonly Store[],
   labels: readonly string[],

@@ -5,8 +5,8 @@ const mib = 1024 ** 2;
 const maxScore = 1024 ** 3;
 
 /**
- * PD's region score, version 1, in MiB: the size of the Regions while there is room, the space that is missing once
- * there is little, and a straight line between. Source: tikv/pd pkg/core/store.go, regionScoreV1.
+ * Returns PD's region score, version 1, in MiB. It follows the size of the Regions while there is room, follows the
+ * lack of free space when space is low, and is linear in between. Source: tikv/pd pkg/core/store.go, regionScoreV1.
  */
 export function regionScoreV1(
   store: Store,

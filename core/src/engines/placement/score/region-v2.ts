@@ -2,7 +2,7 @@ import { naturalLog } from '../natural-log';
 
 const gib = 1024 ** 3;
 
-/** What the score looks at. Bytes, but for `regionSizeMib`, which PD keeps in MiB. */
+/** The inputs of the score. PD keeps the size of Regions in MiB, and the other sizes in bytes. */
 export interface StoreSpace {
   readonly capacityBytes: number;
   readonly availableBytes: number;
@@ -12,9 +12,9 @@ export interface StoreSpace {
 }
 
 /**
- * PD's region score, version 2, the default of new clusters: grows with the size of the Regions on the store, and
- * steeply once the free space falls under the low-space line. `deltaMib` is what running operators will add.
- * Source: tikv/pd pkg/core/store.go, regionScoreV2.
+ * Returns PD's region score, version 2, the default of new clusters. It grows with the size of the store's Regions,
+ * and steeply once the free space is below the low-space threshold. `deltaMib` is the amount that running operators
+ * will add. Source: tikv/pd pkg/core/store.go, regionScoreV2.
  */
 export function regionScoreV2(store: StoreSpace, lowSpaceRatio: number, deltaMib: number): number {
   const capacity = store.capacityBytes / gib;

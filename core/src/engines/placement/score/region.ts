@@ -4,7 +4,7 @@ import type { Store } from '../model/store';
 import { regionScoreV1 } from './region-v1';
 import { regionScoreV2 } from './region-v2';
 
-/** How full of Regions a store is, by the formula of the configuration; `deltaMib` is what operators will add. */
+/** Returns a store's region score by the configured formula. `deltaMib` is the amount that running operators will add. */
 export function regionScore(store: Store, { schedule }: Config, deltaMib: number): number {
   const { regionScoreFormulaVersion, highSpaceRatio, lowSpaceRatio } = schedule;
   switch (regionScoreFormulaVersion) {
@@ -24,7 +24,7 @@ export function regionScore(store: Store, { schedule }: Config, deltaMib: number
   }
 }
 
-/** The same with nothing under way, which is what checkers ask for again and again. */
+/** Returns the region score without running operators. It is cached, because the checkers need it repeatedly. */
 export const restingRegionScore = rememberedPair((config: Config, store: Store): number =>
   regionScore(store, config, 0),
 );

@@ -1,6 +1,6 @@
 /**
- * By how much two stores may differ before PD moves something from one to the other.
- * Source: tikv/pd pkg/schedule/schedulers/utils.go, adjustTolerantRatio, shouldBalance.
+ * Computes how much two stores may differ before PD balances them. Source: tikv/pd pkg/schedule/schedulers/utils.go,
+ * adjustTolerantRatio, shouldBalance.
  */
 import type { Config, LeaderPolicy } from '../model/config';
 import type { Store } from '../model/store';
@@ -9,7 +9,7 @@ import { regionScore } from './region';
 
 export type Resource = 'leader' | 'region';
 
-/** A leader counts by `policy`, and a Region by its size. */
+/** What is balanced. Leaders are measured as `policy` says, and Regions by size. */
 export interface Balance {
   readonly resource: Resource;
   readonly policy: LeaderPolicy;
@@ -17,10 +17,10 @@ export interface Balance {
 
 const leaderTolerance = 5;
 const sizePerRegion = 0.005;
-/** PD looks at the influence of Region moves this much enlarged, since sizes are estimates. */
+/** The factor by which PD amplifies the influence of Region moves, because sizes are estimates. */
 const influenceAmplification = 5;
 
-/** The ratio that is configured, or what PD takes for 0. */
+/** Returns the configured tolerance ratio, or the ratio that PD computes if the setting is 0. */
 export function tolerantRatio(config: Config, balance: Balance, maxRegionCount: number): number {
   const configured = config.schedule.tolerantSizeRatio;
   if (configured !== 0) return configured;
@@ -28,7 +28,7 @@ export function tolerantRatio(config: Config, balance: Balance, maxRegionCount: 
   return Math.max(1, maxRegionCount * sizePerRegion);
 }
 
-/** A number of leaders, or MiB. Truncated, as PD's integers are. */
+/** Returns the tolerance as a number of leaders or in MiB, truncated to an integer as in PD. */
 export function tolerantResource(balance: Balance, ratio: number, averageRegionSizeMib: number): number {
   const byCount = balance.resource === 'leader' && balance.policy === 'count';
   return Math.trunc(byCount ? ratio : averageRegionSizeMib * ratio);
@@ -37,11 +37,11 @@ export function tolerantResource(balance: Balance, ratio: number, averageRegionS
 export interface BalanceQuestion extends Balance {
   readonly source: Store;
   readonly target: Store;
-  /** What running operators will add to each, by the resource's measure. */
+  /** The amounts that running operators will add to the source and the target, in the resource's unit. */
   readonly sourceInfluence: number;
   readonly targetInfluence: number;
   readonly averageRegionSizeMib: number;
-  /** The most Regions that a store of the cluster has. */
+  /** The highest number of Regions on any store. */
   readonly maxRegionCount: number;
 }
 
@@ -53,7 +53,7 @@ export interface BalanceAnswer {
   readonly shouldBalance: boolean;
 }
 
-/** Whether moving one from the source to the target brings the two nearer, tolerance and operators in mind. */
+/** Decides whether a move from the source to the target improves the balance, given the tolerance and running operators. */
 export function shouldBalance(config: Config, question: BalanceQuestion): BalanceAnswer {
   const { source, target, sourceInfluence, targetInfluence } = question;
   const ratio = tolerantRatio(config, question, question.maxRegionCount);
@@ -63,7 +63,7 @@ export function shouldBalance(config: Config, question: BalanceQuestion): Balanc
   return { ratio, tolerance, sourceScore, targetScore, shouldBalance: sourceScore > targetScore };
 }
 
-/** What a store scores once one has left it (-1) or come to it (1): what runs and the tolerance speak against the move. */
+/** Returns a store's score after it gives (-1) or receives (1) a move. Influence and tolerance count against the move. */
 export function scoreOnceMoved(
   config: Config,
   balance: Balance,
@@ -76,7 +76,7 @@ export function scoreOnceMoved(
   return resourceScore(config, balance, store, sign * (Math.abs(influence) * amplification + tolerance));
 }
 
-/** The score by which a resource is balanced. */
+/** Returns the leader score or the region score, depending on the balanced resource. */
 export function resourceScore(config: Config, balance: Balance, store: Store, delta: number): number {
   return balance.resource === 'leader'
     ? leaderScore(store, balance.policy, delta)

@@ -1,7 +1,7 @@
-/** A seeded stream of random numbers, given from outside: chance is nobody's own here. */
+/** A seeded stream of random numbers. The caller provides it, because the engine has no randomness of its own. */
 export interface Dice {
-  /** A whole number in `[0, bound)`. */
+  /** Returns an integer in `[0, bound)`. */
   below(bound: number): number;
-  /** A number in `[0, 1)`. */
+  /** Returns a number in `[0, 1)`. */
   unit(): number;
 }

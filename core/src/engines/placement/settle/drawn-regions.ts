@@ -5,8 +5,8 @@ import { type PeerClass, RegionIndex } from '../schedulers/region-index';
 import { maxTries } from '../schedulers/scheduling';
 
 /**
- * The Regions as a scheduler of PD sees them: of each class on a store it draws a few, with repetition, and looks at no
- * others. Source: tikv/pd pkg/core/region_tree.go, RandomRegions.
+ * An index that returns a few random Regions of each class on a store, drawn with repetition, as PD's schedulers see
+ * them. Source: tikv/pd pkg/core/region_tree.go, RandomRegions.
  */
 export class DrawnRegions extends RegionIndex {
   constructor(

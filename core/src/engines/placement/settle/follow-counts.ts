@@ -1,6 +1,6 @@
 /**
- * Makes a sample follow the counts of a dump where they rule out PD's best placement. That happens while PD is still
- * moving copies after a change of labels, and when the disks of one zone are full.
+ * Adjusts a sample to the peer counts of a dump if those counts rule out PD's best placement. That happens while PD
+ * is still moving copies after a change of labels, and when the disks of one zone are full.
  */
 import { sum } from '../../../base/collections/sum';
 import type { Load } from './load';
@@ -10,7 +10,7 @@ import { noStore, type Rows, type SlotRule } from './rows';
 /** The counts of balanced stores differ by less than this share: Regions differ in size, and a moving copy counts twice. */
 export const countTolerance = 0.1;
 
-/** Moves voters from stores with more copies than `peers` gives them to stores with fewer, as far apart as possible. */
+/** Moves voters from stores above their count in `peers` to stores below it, keeping copies as far apart as possible. */
 export function followCounts(rows: Rows, load: Load, peers: readonly number[]): void {
   for (const rule of rows.rules)
     if (rule.rule.role !== 'learner' && !rule.meetsOthers) follow(rows, load, peers, rule);

@@ -1,4 +1,4 @@
-/** Which copy leads: a rule says it, or balance-leader evens the leaders out among the stores that may have some. */
+/** Chooses the leader of each sampled Region: by a leader rule, or evenly among eligible stores, as balance-leader does. */
 import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
 import { minWeight } from '../score/leader';
@@ -7,7 +7,7 @@ import { noStore, type Rows } from './rows';
 
 const sweepsMax = 12;
 
-/** The slot that leads each row; -1 where no copy may. */
+/** Returns the slot of each row's leader, or -1 if no copy may lead. */
 export function* lead(rows: Rows, view: ClusterView, dice: Dice): Generator<void, Int8Array> {
   const filter = storeStateFilter({ transferLeader: true });
   const may = Uint8Array.from(view.stores, (store) => (filter.target(view, store) === undefined ? 1 : 0));
@@ -44,7 +44,7 @@ export function* lead(rows: Rows, view: ClusterView, dice: Dice): Generator<void
   return chosen;
 }
 
-/** Those of the rule for leaders where there is one, else of all full voters that are no followers by rule. */
+/** Returns the slots that may lead: those of a leader rule if there is one, otherwise those of non-witness voter rules. */
 function leadingSlots({ ruleOf }: Rows): readonly number[] {
   const withRole = (role: string) =>
     ruleOf.flatMap(({ rule }, slot) => (rule.role === role && !rule.isWitness ? [slot] : []));

@@ -1,6 +1,7 @@
 /**
- * Evens out the stores as balance-region does: a copy goes from a fuller store to an emptier one where its rule allows the
- * store and the copies of the rule are no nearer to one another. The rule checker may then know a better place. Source: tikv/pd pkg/schedule/schedulers/balance_region.go.
+ * Balances the stores of a sample as balance-region does. A copy moves from a fuller store to an emptier one if its
+ * rule allows that store and the rule's copies get no closer together. The rule checker may then find a better
+ * location. Source: tikv/pd pkg/schedule/schedulers/balance_region.go.
  */
 import type { Dice } from './dice';
 import type { Load } from './load';
@@ -8,10 +9,10 @@ import { improveRow, isLight } from './place';
 import { noStore, type Rows, type SlotRule } from './rows';
 
 const sweepsMax = 30;
-/** Below this share of moved copies the stores are level. */
+/** The stores count as balanced once a sweep moves no more than this share of the copies. */
 const restShare = 0.0005;
 
-/** Sweeps over all copies until few move; a yield after each sweep. */
+/** Sweeps over all copies until few of them move. Yields after each sweep. */
 export function* level(rows: Rows, load: Load, dice: Dice): Generator<void, void> {
   if (rows.places.length === 0) return;
   for (let sweep = 0; sweep < sweepsMax; sweep++) {
@@ -30,7 +31,7 @@ function sweepOnce(rows: Rows, load: Load, dice: Dice): number {
       const rule = rows.ruleOf[slot];
       const order = rule === undefined ? undefined : emptiest.get(rule);
       if (from === noStore || order === undefined || isLight(rows, slot)) continue;
-      // The emptiest are tried most.
+      // Squaring the random number favours the emptiest stores.
       const unit = dice.unit();
       const to = order[Math.floor(unit * unit * order.length)] ?? from;
       if (!load.isWorthMoving(from, to) || !rows.mayMove(row, slot, from, to)) continue;

@@ -1,4 +1,4 @@
-/** How full every store is, by PD's region score, as the copies of a sample are put on it. */
+/** Tracks the region score of every store while the copies of a sample are placed. */
 import type { Config } from '../model/config';
 import type { Store } from '../model/store';
 import { regionScore } from '../score/region';
@@ -9,10 +9,10 @@ interface Scored {
   at(copies: number): number;
 }
 
-/** Fuller than any store that has copies. */
+/** A score higher than that of any store that should have copies. */
 const untouched = 1e9;
 
-/** Where it is known how many copies a store has, it is as full as it comes near to them; one without any gets none. */
+/** Scores a store with a known number of copies by the fraction that it has received. A store with 0 receives none. */
 class Filling implements Scored {
   constructor(private readonly wanted: number) {}
 
@@ -21,7 +21,7 @@ class Filling implements Scored {
   }
 }
 
-/** Scores of stores of one kind by the number of copies; worked out where they are asked for. */
+/** Scores the stores of one kind by their number of copies. Scores are computed on demand and cached. */
 class Scores implements Scored {
   private readonly known: number[] = [];
 
@@ -46,7 +46,7 @@ class Scores implements Scored {
       averageAvailableBytes: availableBytes,
     };
     const score = regionScore(filled, this.config, 0);
-    // A list without holes stays fast.
+    // Fill the earlier entries, because V8 is slower on sparse arrays.
     while (this.known.length < copies) this.known.push(this.at(this.known.length));
     this.known[copies] = score;
     return score;
@@ -54,12 +54,12 @@ class Scores implements Scored {
 }
 
 export class Load {
-  /** Copies of the sample on each store, and what the score makes of them. */
+  /** The number of sampled copies on each store, and the resulting scores. */
   readonly copies: Int32Array;
   readonly scores: Float64Array;
   private readonly kinds: readonly Scored[];
 
-  /** `peers`: what each store is known to have; without it PD's scores decide. */
+  /** `peers` is the known number of peers on each store. If it is undefined, PD's region scores are used. */
   constructor(stores: readonly Store[], config: Config, copyMib: number, peers?: readonly number[]) {
     this.copies = new Int32Array(stores.length);
     const kinds = new Map<string, Scored>();
@@ -79,7 +79,7 @@ export class Load {
     this.scores[storeIndex] = this.scoreAt(storeIndex, count);
   }
 
-  /** Whether a copy less on one store and one more on the other brings the two nearer. */
+  /** Returns true if moving one copy from `from` to `to` improves the balance. */
   isWorthMoving(from: number, to: number): boolean {
     return this.scoreAt(to, (this.copies[to] ?? 0) + 1) < (this.scores[from] ?? 0);
   }
@@ -89,7 +89,7 @@ export class Load {
   }
 }
 
-/** All that the score looks at: stores of one kind are interchangeable to balance. */
+/** Returns a key of all inputs of the region score. Stores with equal keys are interchangeable for balancing. */
 export function kindOf(store: Store): string {
   return [
     store.regionWeight,

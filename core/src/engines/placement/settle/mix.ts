@@ -1,12 +1,12 @@
 /**
- * Forgets how the copies came to where they are: two copies of one rule in two Regions change places wherever both
- * Regions are as well off as before. Every store keeps what it holds, and in the long run every placement of equal right
- * is equally likely, as after years of splits, merges and moves.
+ * Shuffles a sample to remove the bias of the placement order. Two Regions swap copies of the same rule if neither
+ * placement gets worse. Every store keeps its number of copies, and all equally good placements become equally
+ * likely, as after years of splits, merges and moves.
  */
 import type { Dice } from './dice';
 import { noStore, type Rows } from './rows';
 
-/** Swaps tried for each copy: more change nothing that a sample of any size shows. */
+/** The number of swaps tried for each copy. More swaps make no measurable difference. */
 const triesPerCopy = 16;
 
 export function* mix(rows: Rows, dice: Dice): Generator<void, void> {
@@ -31,7 +31,7 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
   rows.put(other, otherSlot, here);
 }
 
-/** For the rule checker as well as for balance. */
+/** Returns true if a move is acceptable to balance-region and gives the rule checker nothing to improve. */
 function isAsGood(rows: Rows, row: number, slot: number, from: number, to: number): boolean {
   if (!rows.mayMove(row, slot, from, to)) return false;
   return rows.ruleOf[slot]?.meetsOthers !== true || !rows.isNearer(row, slot, from, to);

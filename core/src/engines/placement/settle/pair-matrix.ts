@@ -1,11 +1,11 @@
-/** How far apart each two stores are, worked out once for a cluster. */
+/** Precomputes the distance of every pair of stores in a cluster. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { pairScore } from '../location';
 import type { Store } from '../model/store';
 import { locationOf } from '../store/label';
 
-/** The scores of all pairs, row by row; doubles where a score may not fit 31 bits. */
+/** The scores of all pairs, row by row. It uses doubles if a score may exceed 31 bits. */
 export type PairMatrix = Int32Array | Float64Array;
 
 const int32Labels = 5;

@@ -1,14 +1,14 @@
-/** Puts the copies of a row where PD's rule checker adds them: the best place first, among those the emptiest store. */
+/** Places the copies of a row (a sampled Region) as PD's rule checker does: the best location, then the emptiest store. */
 import type { Dice } from './dice';
 import type { Load } from './load';
 import { noStore, type Rows, type SlotRule } from './rows';
 
-/** Stores that are drawn before all are looked at: with so many to choose from the emptiest need not be found. */
+/** The number of stores that are drawn before a full search. With many stores, a nearly emptiest one is good enough. */
 const draws = 12;
 
-/** Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd. */
+/** Chooses stores for empty slots. Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd. */
 export class Placer {
-  /** The furthest that a copy of each slot was ever from the others. */
+  /** For each slot, the greatest distance from the other copies that any row has achieved. */
   private readonly farthest: Float64Array;
 
   constructor(
@@ -19,7 +19,7 @@ export class Placer {
     this.farthest = new Float64Array(rows.width).fill(-1);
   }
 
-  /** Gives every slot of the row that has none a store. */
+  /** Assigns a store to every empty slot of a row, if possible. */
   place(row: number): void {
     const { rows, load } = this;
     for (let slot = 0; slot < rows.width; slot++) {
@@ -34,7 +34,10 @@ export class Placer {
     }
   }
 
-  /** A store that another rule's copy leaves, since it can be elsewhere. Source: checker/rule_checker.go, swap-fit. */
+  /**
+   * Frees a store for a slot by moving another rule's copy away, and returns it. Source: checker/rule_checker.go,
+   * swap-fit.
+   */
   private vacated(row: number, slot: number): number {
     const { rows, load } = this;
     for (let other = 0; other < rows.width; other++) {
@@ -50,7 +53,7 @@ export class Placer {
     return noStore;
   }
 
-  /** The emptiest of a few that are as far as it goes; none where no one is, or where stores are few. */
+  /** Returns the emptiest of a few random stores at the best known distance. `noStore` if none is, or if stores are few. */
   private drawnPlace(row: number, slot: number): number {
     const { rows, load, dice, farthest } = this;
     const candidates = rows.ruleOf[slot]?.candidates ?? [];
@@ -66,7 +69,7 @@ export class Placer {
   }
 }
 
-/** Puts the slot's copy on a store, and takes it off the store where it was. */
+/** Moves a slot's copy to a store, and updates the load of the old and the new store. */
 export function setStore(rows: Rows, load: Load, row: number, slot: number, storeIndex: number): void {
   const old = rows.at(row, slot);
   rows.put(row, slot, storeIndex);
@@ -75,12 +78,12 @@ export function setStore(rows: Rows, load: Load, row: number, slot: number, stor
   load.add(storeIndex, 1);
 }
 
-/** A witness has no data. */
+/** Returns true if the slot is a witness, which holds no data. */
 export function isLight(rows: Rows, slot: number): boolean {
   return rows.ruleOf[slot]?.rule.isWitness === true;
 }
 
-/** As far as can be from others, which are the copies of the slot's rule where none are named; of equals one by chance. */
+/** Returns the emptiest of the stores furthest from `others` (by default the rule's other copies). Ties are random. */
 function bestStore(
   rows: Rows,
   load: Load,
@@ -113,9 +116,9 @@ function bestStore(
 }
 
 /**
- * Moves copies to better places until PD would move none: of each rule only the copy that is nearest to its others, the
- * fullest store's among equals, is looked at. So a Region can stay where a better place is known.
- * Source: checker/rule_checker.go, getBetterLocation.
+ * Moves copies to better locations until PD would move none. Like PD, it considers only one copy of each rule: the
+ * one nearest to the others, and on a tie the one on the fullest store. So a Region can stay in a suboptimal
+ * placement. Source: checker/rule_checker.go, getBetterLocation.
  */
 export function improveRow(rows: Rows, load: Load, row: number, dice: Dice): void {
   for (let moves = 0; moves < rows.width * 2; moves++) {
@@ -123,7 +126,7 @@ export function improveRow(rows: Rows, load: Load, row: number, dice: Dice): voi
   }
 }
 
-/** Whether a copy was moved. */
+/** Moves one copy of a rule to a better location. Returns true if it did. */
 function improveRule(rows: Rows, load: Load, row: number, rule: SlotRule, dice: Dice): boolean {
   const slot = rule.pairs === undefined ? noStore : nearestSlot(rows, load, row, rule);
   if (slot === noStore) return false;
@@ -155,7 +158,7 @@ function nearestSlot(rows: Rows, { scores }: Load, row: number, { first, count }
   return nearest;
 }
 
-/** The isolation scores of a row's rules, summed. */
+/** Returns the sum of the isolation scores of a row's rules. */
 export function scoreOf(rows: Rows, row: number): number {
   let sum = 0;
   for (let slot = 0; slot < rows.width; slot++) {

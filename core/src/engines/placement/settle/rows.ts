@@ -1,4 +1,7 @@
-/** Regions under one list of rules in packed rows: a slot for each copy that a rule asks for, and the store it is on. */
+/**
+ * Packs sampled Regions into an array. A "row" is a Region, and a "slot" holds the store of one copy that a rule
+ * requires.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { matchesConstraints } from '../label-constraint';
@@ -8,39 +11,39 @@ import type { Store } from '../model/store';
 import { engineKey, labelValue, locationOf } from '../store/label';
 import { type PairMatrix, pairMatrix } from './pair-matrix';
 
-/** Where a slot has no store. */
+/** The value of a slot without a store. */
 export const noStore = -1;
 
-/** A rule, and its slots among those of a row. */
+/** A rule, and the range of its slots within a row. */
 export interface SlotRule {
   readonly rule: Rule;
   readonly first: number;
   readonly count: number;
-  /** The stores that it may use. */
+  /** The stores that the rule may use, as indexes (`candidates`) and as flags (`matching`). */
   readonly candidates: Int32Array;
   readonly matching: Uint8Array;
-  /** 1 for each store that a copy is kept apart from: this rule or another with its role may use it. */
+  /** 1 for each store that counts for distances: one that this rule, or another rule with the same role, may use. */
   readonly compared: Uint8Array;
-  /** Copies of other rules may stand on such stores. */
+  /** True if copies of other rules may be on the stores in `compared`. */
   readonly meetsOthers: boolean;
-  /** Nothing where its copies need not be apart. */
+  /** The distances between stores. Undefined if the rule has no location labels. */
   readonly pairs: PairMatrix | undefined;
-  /** Stores with one number may not have two of its copies; nothing without an isolation level. */
+  /** The isolation group of each store; a group may hold only one of the rule's copies. Undefined without a level. */
   readonly isolation: Int32Array | undefined;
 }
 
 export class Rows {
   readonly rules: readonly SlotRule[];
   readonly ruleOf: readonly SlotRule[];
-  /** Slots of a row. */
+  /** The number of slots in a row. */
   readonly width: number;
-  /** By row and slot. */
+  /** The store index of each slot, row by row. */
   readonly places: Int16Array;
   readonly stores: number;
-  /** By store: copies on stores of different engines are not kept apart from one another. */
+  /** The engine of each store. Copies on different engines are not kept apart. */
   private readonly engines: readonly string[];
 
-  /** `allowed`: the stores that take copies at all. */
+  /** `allowed` is 1 for each store that accepts copies. */
   constructor(
     readonly count: number,
     rules: readonly Rule[],
@@ -93,7 +96,7 @@ export class Rows {
     return false;
   }
 
-  /** How far a store is from the copies of the slot's rule, the slot's own left aside. */
+  /** Returns the distance of a store from the other copies of the slot's rule. */
   distance(row: number, slot: number, storeIndex: number): number {
     const { width, places, stores } = this;
     const { pairs, first, count } = this.ruleOf[slot] ?? this.nobody;
@@ -108,8 +111,8 @@ export class Rows {
   }
 
   /**
-   * Whether the slot's copy may go to another store: the row has none there, and the copy is no nearer to those of its rule.
-   * PD asks for the isolation score alone, not for the isolation level. Source: placement/fit.go, Replace.
+   * Returns true if the slot's copy may move: the row has no copy on `to`, and the rule's copies get no closer. PD
+   * checks only the isolation score here, not the isolation level. Source: placement/fit.go, Replace.
    */
   mayMove(row: number, slot: number, from: number, to: number): boolean {
     const { width, places, stores } = this;
@@ -127,8 +130,8 @@ export class Rows {
   }
 
   /**
-   * The stores of all copies that the slot's copy is kept apart from once it is there: those of other rules are among them.
-   * Source: checker/rule_checker.go, getBetterLocation.
+   * Returns the stores of all copies that the rule checker keeps the slot's copy apart from, including copies of
+   * other rules. Source: checker/rule_checker.go, getBetterLocation.
    */
   companions(row: number, slot: number): readonly number[] {
     const { meetsOthers, compared, first, count } = this.ruleOf[slot] ?? this.nobody;
@@ -143,7 +146,7 @@ export class Rows {
     return found;
   }
 
-  /** How far a store is from others, by the labels of the slot's rule. */
+  /** Returns the distance of a store from `others`, by the labels of the slot's rule. */
   distanceTo(others: readonly number[], slot: number, storeIndex: number): number {
     const { pairs } = this.ruleOf[slot] ?? this.nobody;
     if (pairs === undefined) return 0;
@@ -153,13 +156,13 @@ export class Rows {
     return sum;
   }
 
-  /** Whether a copy there would be nearer to those that it is kept apart from than it is. */
+  /** Returns true if moving the slot's copy from `from` to `to` brings it closer to its `companions`. */
   isNearer(row: number, slot: number, from: number, to: number): boolean {
     const others = this.companions(row, slot);
     return this.distanceTo(others, slot, to) < this.distanceTo(others, slot, from);
   }
 
-  /** Whether the isolation level keeps a copy of the slot's rule off the store. */
+  /** Returns true if the isolation level forbids a copy of the slot's rule on the store. */
   isIsolated(row: number, slot: number, storeIndex: number): boolean {
     const { isolation, first, count } = this.ruleOf[slot] ?? this.nobody;
     if (isolation === undefined) return false;
@@ -182,7 +185,7 @@ export class Rows {
 
 function isolationOf({ isolationLevel, locationLabels }: Rule, stores: readonly Store[]) {
   if (isolationLevel === '' || locationLabels.length === 0) return undefined;
-  // A level that is no location label counts as the coarsest.
+  // A level that is not a location label counts as the coarsest.
   const level = Math.max(0, locationLabels.indexOf(isolationLevel));
   const numbers = new Map<string, number>();
   return Int32Array.from(stores, (store) => {

@@ -1,7 +1,7 @@
 /**
- * What a cluster settles to, told by a sample of Regions: placed as PD's rule checker places them, levelled as its
- * balance-region levels stores, mixed until nothing but the rules and the load decides who stands with whom. A Region of
- * the sample stands for its part of the data.
+ * Builds a sample of Regions that shows the steady state of a cluster. The Regions are placed as by PD's rule
+ * checker, balanced as by balance-region, and then shuffled so that only rules and load decide which stores share a
+ * Region. Each sampled Region represents an equal part of the data.
  */
 import { toEnd } from '../../../base/steps';
 import { specialUseFilter } from '../filter/simple';
@@ -20,42 +20,42 @@ import { improveRow, Placer, scoreOf } from './place';
 import { noStore, Rows } from './rows';
 
 export interface SampleSpec {
-  /** Stores with what they hold besides. Of a store without capacity no fill is known, and its Regions alone count. */
+  /** The stores, with the other data that they hold. A store without a capacity is scored only by its Regions. */
   readonly view: ClusterView;
-  /** Those that apply to the data, in PD's order; of one alone where placement rules are off. */
+  /** The rules that apply to the data, in PD's order. There is a single rule if placement rules are off. */
   readonly rules: readonly Rule[];
-  /** Of all copies together. */
+  /** The total size of all copies. */
   readonly dataBytes: number;
-  /** Regions of the sample. */
+  /** The number of Regions in the sample. */
   readonly count: number;
-  /** Copies that each store has, where PD has counted them; the sample then has them in the same proportion. */
+  /** The number of peers on each store, if PD has counted them. The sample then has the same proportions. */
   readonly peers?: readonly number[] | undefined;
-  /** Whether all data that `peers` counts has these rules. The counts then outrank PD's best placement. */
+  /** True if all data that `peers` counts follows these rules. The counts then take precedence over PD's best placement. */
   readonly isAllData?: boolean | undefined;
   readonly dice: Dice;
 }
 
-/** Places are indexes into the stores of the view. */
+/** A sample of placed Regions. Stores are identified by their index in the view. */
 export interface Sample {
   readonly rows: Rows;
-  /** The slot that leads each row; -1 where none may. */
+  /** The slot of each row's leader, or -1 if no copy may lead. */
   readonly leaders: Int8Array;
-  /** Copies of a Region on each store, and leaders, as shares of the Regions. */
+  /** For each store, the share of Regions that have a copy on it (`peerShares`) or their leader on it (`leaderShares`). */
   readonly peerShares: readonly number[];
   readonly leaderShares: readonly number[];
-  /** The share of the Regions whose copies could be further apart, and which PD leaves as they are. */
+  /** The share of Regions whose copies could be further apart, but that PD does not move. */
   readonly stuckShare: number;
 }
 
 const mib = 1024 ** 2;
-/** Rows placed between two yields. */
+/** The number of rows that are placed between two yields. */
 const slice = 1024;
 
 export function sampleOf(spec: SampleSpec): Sample {
   return toEnd(sampling(spec));
 }
 
-/** The same in steps of some milliseconds. */
+/** Builds the same sample as `sampleOf`, but yields every few milliseconds. */
 export function* sampling(spec: SampleSpec): Generator<void, Sample> {
   const { view, rules, count, dice } = spec;
   const { stores } = view;
@@ -68,7 +68,7 @@ export function* sampling(spec: SampleSpec): Generator<void, Sample> {
   yield* level(rows, load, dice);
   if (spec.peers !== undefined && spec.isAllData === true) followCounts(rows, load, spec.peers);
   yield* mix(rows, dice);
-  // What moved may have made room.
+  // The moves may have made room for copies that had no store.
   for (let row = 0; row < count; row++) placer.place(row);
   const leaders = yield* lead(rows, view, dice);
   return { rows, leaders, ...sharesOf(rows, leaders), stuckShare: stuckShareOf(rows) };
@@ -105,7 +105,7 @@ function sharesOf(rows: Rows, leaders: Int8Array): Pick<Sample, 'peerShares' | '
   return { peerShares: peerCounts.map(share), leaderShares: leaderCounts.map(share) };
 }
 
-/** Regions under the same rules can all be as well off as the best. */
+/** Returns the share of rows with a lower isolation score than the best row, which all rows could reach. */
 function stuckShareOf(rows: Rows): number {
   const scores = Float64Array.from({ length: rows.count }, (_, row) => scoreOf(rows, row));
   const best = scores.reduce((most, score) => Math.max(most, score), 0);
@@ -114,7 +114,7 @@ function stuckShareOf(rows: Rows): number {
 
 const filters = [specialUseFilter(), storeStateFilter({ moveRegion: true, allowTemporaryStates: true })];
 
-/** Whether PD puts copies on the store at all, whatever the rules say. */
+/** Returns true if the store's state and special use allow copies. Placement rules are not checked. */
 export function takesCopies(view: ClusterView, store: Store): boolean {
   return passes(view, filters, 'target', store, 'settle');
 }

@@ -7,8 +7,9 @@ import { isUp } from './state';
 export type RemovalRefusal = 'unknown-store' | 'already-removed' | 'too-few-stores' | 'no-store-for-leaders';
 
 /**
- * Why PD refuses to take a store out. `evicting` are the stores whose leaders are being evicted. A store that is
- * physically destroyed goes whatever is left, and so does one that is not TiKV.
+ * Returns the reason why PD refuses to remove a store, or undefined. `evicting` holds the stores whose leaders are
+ * being evicted. PD skips the checks of the remaining stores if the store is not a TiKV, or is physically destroyed
+ * (not modelled here).
  */
 export function refusesRemoval(
   stores: readonly Store[],

@@ -1,18 +1,18 @@
-/** What a store's heartbeat and node state mean at a moment. Source: tikv/pd pkg/core/store.go. */
+/** Derives a store's condition from its heartbeat and node state. Source: tikv/pd pkg/core/store.go. */
 import type { NodeState, Store } from '../model/store';
 
-/** PD takes no decision on a store that it has not heard of for longer. */
+/** A store without a heartbeat for longer than this is disconnected, and PD does not schedule to it. */
 export const disconnectedAfterMs = 20_000;
 
 const gib = 1024 ** 3;
 
-/** Below so many Regions a store, or a cluster, counts as new. */
+/** A store or a cluster with fewer Regions than this counts as new. */
 export const initialRegionCount = 100;
 
 const initialMinBytes = 8 * gib;
 const slowScoreThreshold = 80;
 
-/** How long PD has not heard of the store; endless where it never did. */
+/** Returns the time since the store's last heartbeat, or infinity if it never sent one. */
 export function downTimeMs(store: Store, nowMs: number): number {
   return store.lastHeartbeatMs === null ? Number.POSITIVE_INFINITY : nowMs - store.lastHeartbeatMs;
 }
@@ -21,18 +21,18 @@ export function isDisconnected(store: Store, nowMs: number): boolean {
   return downTimeMs(store, nowMs) > disconnectedAfterMs;
 }
 
-/** In service: PD treats a store that prepares as one that serves. */
+/** Returns true if the store is in service. PD treats a preparing store like a serving one. */
 export function isUp(store: Store): boolean {
   return store.nodeState === 'Preparing' || store.nodeState === 'Serving';
 }
 
-/** The state that older clients are told. */
+/** Returns the state name that older clients see. */
 export function legacyState(nodeState: NodeState): 'Up' | 'Offline' | 'Tombstone' {
   if (nodeState === 'Removing') return 'Offline';
   return nodeState === 'Removed' ? 'Tombstone' : 'Up';
 }
 
-/** A store takes no new peer below the line; while it is new and has 8 GiB free, and without statistics, it does. */
+/** Returns true if a store is too full for new peers. False for a new store with over 8 GiB free, or without statistics. */
 export function isLowSpace(store: Store, lowSpaceRatio: number): boolean {
   const { regionCount, availableBytes, capacityBytes } = store;
   if (regionCount < initialRegionCount && availableBytes > initialMinBytes) return false;

@@ -1,4 +1,4 @@
-/** Which stores load may be taken from, and which it may be brought to. Source: hot_region_solver.go, filterSrcStores and pickDstStores. */
+/** Selects the source and target stores for moving load. Source: hot_region_solver.go, filterSrcStores and pickDstStores. */
 
 import { remembered } from '../../../../base/collections/remembered';
 import { leaderSafeguard, placementSafeguard } from '../../filter/rule-fit';
@@ -17,7 +17,7 @@ const movesPeer = storeStateFilter({ moveRegion: true });
 const transfersLeader = storeStateFilter({ transferLeader: true });
 const use = specialUseFilter('hotRegion');
 
-/** Stores above what is expected, now and in all of the last five minutes. */
+/** Returns the stores whose load is above the expected load, both now and throughout the last five minutes. */
 export function sourcesOf(problem: Problem): readonly LoadDetail[] {
   return [...problem.details.values()].filter((detail) => {
     if (detail.peers.length === 0) return false;
@@ -26,14 +26,14 @@ export function sourcesOf(problem: Problem): readonly LoadDetail[] {
   });
 }
 
-/** Stores below it that may have the peer, or the leader. */
+/** Returns the stores below the expected load that may receive the peer or the leader. */
 export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): readonly LoadDetail[] {
   if (belowExpected(problem).length === 0) return [];
   const { candidates, filters } = possibleTargets(problem, source, move);
   return candidates.filter(({ store }) => passes(problem.view, filters, 'target', store, schedulerName));
 }
 
-/** They are the same for every peer that may move. */
+/** Returns the stores below the expected load. It is cached, because it does not depend on the peer. */
 const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
   [...problem.details.values()].filter((detail) => {
     const factor = toleranceOf(detail);
@@ -70,7 +70,10 @@ function toleranceOf({ isTiflash }: LoadDetail): number {
   return hotSettings.toleranceRatio + (isTiflash ? tiflashTolerance : 0);
 }
 
-/** In one of the two dimensions; where leaders write, in the first. The history may pass in another than now. */
+/**
+ * Returns true if `check` passes now in one priority dimension, and throughout the history in one, not necessarily
+ * the same. Only the first dimension counts for `write-leader`.
+ */
 function isInRange(
   problem: Problem,
   { expected, history, expectedHistory }: LoadDetail,

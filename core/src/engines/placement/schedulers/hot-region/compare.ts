@@ -1,4 +1,4 @@
-/** Which of two solutions is better. Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go. */
+/** Compares two solutions. Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go. */
 import { remembered } from '../../../../base/collections/remembered';
 import { type Dimension, type Loads, mapLoads } from './dimension';
 import type { LoadDetail, StoreLoad } from './load';
@@ -12,7 +12,7 @@ export interface RankedSolution extends Solution {
 
 const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10 };
 
-/** Whether `next` takes the place of `best`; of equals the one that was there stays. */
+/** Returns true if `next` is strictly better than `best`. */
 export function isBetter(problem: Problem, next: RankedSolution, best: RankedSolution): boolean {
   const rank = next.ranked.rank - best.ranked.rank;
   if (rank !== 0) return rank > 0;
@@ -27,7 +27,10 @@ export function isBetter(problem: Problem, next: RankedSolution, best: RankedSol
   return (next.ranked.rank === 1 ? second || first : first || second) > 0;
 }
 
-/** On the way to level the more is moved the better; otherwise the less. */
+/**
+ * Compares by score, then by the load moved: more is better if the move falls short of balance (score 2), otherwise
+ * less.
+ */
 function comparePeers(
   dimension: Dimension,
   next: Solution,
@@ -45,19 +48,19 @@ function ranked(value: number, step: number, zero = 0): number {
   return step > 0 ? Math.trunc((value - zero) / step) : 0;
 }
 
-/** Below 0 where `a` is the better source: it has more, and less of it is about to change. */
+/** Returns a negative number if `a` is the better source: it has more load, or else less pending change. */
 function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
   return -compareLoads(problem, a.low, b.low, extremesOf(problem).highest) || compareChanges(problem, a, b);
 }
 
-/** Below 0 where `a` is the better target: it has less, and less of it is about to change. */
+/** Returns a negative number if `a` is the better target: it has less load, or else less pending change. */
 function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
   return compareLoads(problem, a.high, b.high, extremesOf(problem).lowest) || compareChanges(problem, a, b);
 }
 
-/** The most that a store has at least, and the least that one has at most. */
+/** Returns the highest `low` load and the lowest `high` load of all stores. */
 const extremesOf = remembered(({ details }: Problem) => {
   const all = [...details.values()];
   return {
@@ -66,7 +69,7 @@ const extremesOf = remembered(({ details }: Problem) => {
   };
 });
 
-/** By the first dimension, then by the second, in steps from `zero` on. */
+/** Compares loads by the first dimension and then by the second, in whole steps counted from `zero`. */
 function compareLoads({ priorities, step }: Problem, a: StoreLoad, b: StoreLoad, zero: Loads): number {
   for (const dimension of priorities) {
     const size = step.loads[dimension];

@@ -1,9 +1,9 @@
-/** What is measured of a hot peer and of a store, always for a second. Source: tikv/pd pkg/statistics/utils/kind.go. */
+/** Defines the load dimensions of hot peers and stores, all per second. Source: tikv/pd pkg/statistics/utils/kind.go. */
 
 export const dimensions = ['byte', 'key', 'query'] as const;
 export type Dimension = (typeof dimensions)[number];
 
-/** Bytes, keys and queries a second, as they are written. */
+/** The bytes, keys and write queries per second. */
 export type Loads = Readonly<Record<Dimension, number>>;
 
 export const noLoads: Loads = { byte: 0, key: 0, query: 0 };
@@ -22,7 +22,7 @@ export function sumLoads(list: readonly Loads[]): Loads {
   return sum;
 }
 
-/** What PD moves to level the writes: a peer, or the leader. Reads are not modelled. */
+/** What PD moves to balance writes: a peer or the leader. Reads are not modelled. */
 export type HotResource = 'write-peer' | 'write-leader';
 
 /** Seconds between two reports of a Region's writes, which come with its heartbeat. */

@@ -1,19 +1,19 @@
 /**
- * The rate of a flow without its noise: the average over a report interval, and of the last five the median.
+ * Smooths the rate of a flow: averages it over a report interval, and takes the median of the last five averages.
  * Source: tikv/pd pkg/movingaverage, TimeMedian, AvgOverTime and MedianFilter.
  */
 import { type Dimension, type Loads, mapLoads } from './dimension';
 
-/** What flowed in so many seconds. */
+/** The amounts that were written during `seconds`. */
 export interface Flow {
   readonly seconds: number;
   readonly amounts: Loads;
 }
 
 export interface FlowWindow {
-  /** The newest last; together at least an interval long, without the first less than that. */
+  /** The most recent flows that are needed to cover one interval, oldest first. */
   readonly flows: readonly Flow[];
-  /** Averages for a second, the newest last. */
+  /** The recent averages per second, oldest first. */
   readonly rates: readonly Loads[];
 }
 
@@ -29,7 +29,7 @@ export function withFlow({ flows, rates }: FlowWindow, flow: Flow, intervalSecon
   return { flows: kept, rates: rate === undefined ? rates : [...rates, rate].slice(-medianOf) };
 }
 
-/** Rounded, as PD compares it; 0 before an interval is over. */
+/** Returns the median rate, rounded as PD compares it. Returns 0 until the first interval is complete. */
 export function smoothedRate({ rates }: FlowWindow, dimension: Dimension): number {
   const sorted = rates.map((rate) => rate[dimension]).sort((a, b) => a - b);
   const middle = sorted.length >> 1;
@@ -42,7 +42,7 @@ function secondsOf(flows: readonly Flow[]): number {
   return flows.reduce((sum, { seconds }) => sum + seconds, 0);
 }
 
-/** Of the first flow only the part that lies in the interval counts. */
+/** Returns the average rate of the last interval, counting only the part of the first flow that lies inside it. */
 function rateOf(flows: readonly Flow[], intervalSeconds: number): Loads | undefined {
   const [first] = flows;
   const beyond = secondsOf(flows) - intervalSeconds;

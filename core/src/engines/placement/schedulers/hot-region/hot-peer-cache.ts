@@ -1,17 +1,14 @@
-/**
- * The hot peers of a cluster for its writes, fed by heartbeats. What it knows is plain records.
- * Source: tikv/pd pkg/statistics/hot_peer_cache.go.
- */
+/** Tracks the write-hot peers of a cluster from Region heartbeats. Source: tikv/pd pkg/statistics/hot_peer_cache.go. */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
 import { type Dimension, dimensions, type Loads, mapLoads, reportSeconds } from './dimension';
 import type { Flow } from './flow-window';
 import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer } from './hot-peer';
 
-/** Below these nothing is hot, however idle the store. */
+/** The minimum loads of a hot peer, even on an idle store. */
 const minThresholds: Loads = { byte: 1024, key: 32, query: 32 };
 
-/** From so many hot peers on the bar of a store follows the coolest of the hottest. */
+/** With this many hot peers on a store, its threshold becomes `topShare` of the load of the peer at this rank. */
 const topPeers = 60;
 const topShare = 0.8;
 const thresholdTtlMs = 8000;
@@ -23,19 +20,19 @@ export class HotPeerCache {
   private readonly thresholds = new Map<number, { readonly atMs: number; readonly loads: Loads }>();
   private expiredMs: number | undefined;
 
-  /** All records, also of peers that are not hot enough to be moved. */
+  /** All records, including those of peers that are not hot enough to be moved. */
   get records(): readonly HotPeer[] {
     return [...this.byStore.values()].flatMap((peers) => [...peers.values()]);
   }
 
-  /** Those that are hot for so many reports, and were so in the last. */
+  /** Returns the peers with at least `minHotDegree` that were also hot in their latest reports. */
   hotPeers(minHotDegree: number): readonly HotPeer[] {
     return this.records.filter(
       ({ hotDegree, antiCount }) => hotDegree >= minHotDegree && antiCount === fullAntiCount,
     );
   }
 
-  /** The Regions that other schedulers leave alone. */
+  /** Returns the ids of the hot Regions, which other schedulers do not move. */
   hotRegions(minHotDegree: number): ReadonlySet<number> {
     const hot = this.records.filter(({ hotDegree }) => hotDegree >= minHotDegree);
     return new Set(hot.map(({ regionId }) => regionId));
@@ -45,14 +42,14 @@ export class HotPeerCache {
     return this.byStore.get(storeId)?.get(regionId);
   }
 
-  /** What flowed through the peers of a Region; a report of less than three seconds says nothing. */
+  /** Records the flow of a Region's peers on `storeIds`. Ignores a report that covers less than three seconds. */
   report(region: Region, storeIds: readonly number[], flow: Flow, nowMs: number): void {
     if (flow.seconds < minReportSeconds) return;
     this.expire(nowMs);
     for (const storeId of this.storesOf(region.id)) {
       if (!region.peers.some((peer) => peer.storeId === storeId)) this.remove(region.id, storeId);
     }
-    // As PD does, all are judged by what was known before the report.
+    // As in PD, evaluate all peers against the state before this report.
     const next = mapped(storeIds, (storeId) => ({
       storeId,
       peer: this.reported(region, storeId, flow, nowMs),
@@ -89,7 +86,10 @@ export class HotPeerCache {
     return nextHotPeer(peer, heritage, bar);
   }
 
-  /** The first peer of the Region whose record may be inherited; the last one known where none may. */
+  /**
+   * Returns the record that a new peer starts from: the first heritable one of the Region, or else that of its last
+   * store.
+   */
   private heritageOf(region: Region): HotPeer | undefined {
     const stores = new Set([...this.storesOf(region.id), ...region.peers.map(({ storeId }) => storeId)]);
     const known = [...stores].map((storeId) => this.of(region.id, storeId));
@@ -134,7 +134,7 @@ export class HotPeerCache {
   }
 
   private expire(nowMs: number): void {
-    // Many Regions report at one time.
+    // Many Regions report at the same time, so expire only once for each time.
     if (nowMs === this.expiredMs) return;
     this.expiredMs = nowMs;
     const ttlMs = peerTtlReports * reportSeconds * 1000;
@@ -144,7 +144,7 @@ export class HotPeerCache {
   }
 }
 
-/** A flow of so many a second, for so long. */
+/** Returns the flow of a constant rate over `seconds`. */
 export function steadyFlow(perSecond: Partial<Loads>, seconds: number): Flow {
   return {
     seconds,

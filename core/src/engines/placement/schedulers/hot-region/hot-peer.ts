@@ -1,6 +1,6 @@
 /**
- * A peer with more flow than others, report by report: it gets hotter with each in which it is hot, and is dropped after
- * some in which it is not. Source: tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
+ * Tracks one hot peer across reports. Each hot report raises its degree, and several cool reports drop it. Source:
+ * tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
  */
 import { type Dimension, dimensions, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
 import { emptyWindow, type Flow, type FlowWindow, smoothedRate, withFlow } from './flow-window';
@@ -9,24 +9,24 @@ export interface HotPeer {
   readonly regionId: number;
   readonly storeId: number;
   readonly isLeader: boolean;
-  /** Reports in which it was hot, less those in which it was not. */
+  /** The number of hot reports minus the number of cool reports. */
   readonly hotDegree: number;
-  /** How many reports in a row may still be cool. */
+  /** The number of consecutive cool reports after which the record is dropped. */
   readonly antiCount: number;
-  /** Of a second, smoothed. */
+  /** The smoothed loads per second. */
   readonly loads: Loads;
   readonly window: FlowWindow;
-  /** What has come since its degree last changed. */
+  /** The flow since the degree last changed. */
   readonly pending: Flow;
-  /** A new peer of the Region may begin with what is known of this one. */
+  /** True if a new peer of the Region may inherit this record. */
   readonly isHeritable: boolean;
   readonly leaderTransferMs: number | null;
-  /** All peers of the Region. */
+  /** The stores of all peers of the Region. */
   readonly regionStores: readonly number[];
   readonly updatedMs: number;
 }
 
-/** Reports that may be cool before a peer is dropped: two minutes' worth. */
+/** The number of cool reports after which a peer is dropped, which is two minutes. */
 export const fullAntiCount = 2;
 
 export interface PeerReport {
@@ -41,7 +41,7 @@ export interface PeerReport {
 const noFlow: Flow = { seconds: 0, amounts: noLoads };
 const firstHeat = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
 
-/** A peer that was not hot so far. It counts at once where a whole interval was reported. */
+/** Returns the record of a peer that has just become hot. It counts as hot at once if the report covers a whole interval. */
 export function newHotPeer({ flow, nowMs, ...peer }: PeerReport): HotPeer {
   const isWhole = flow.seconds >= reportSeconds;
   const window = withFlow(emptyWindow, flow, reportSeconds);
@@ -60,13 +60,13 @@ export interface Heritage {
   /** The peer's own record, or that of another peer of the Region. */
   readonly from: HotPeer;
   readonly isInherited: boolean;
-  /** The leader is another than this record, or the Region's, says. */
+  /** True if the leader has changed since the previous records. */
   readonly leaderMoved: boolean;
-  /** The peer is not new to the Region, but was not hot. */
+  /** True if the peer already belonged to the Region, but was not hot. */
   readonly wasCool: boolean;
 }
 
-/** The record after a report; nothing where the peer is no longer hot. */
+/** Returns the record after a report, or undefined if the peer is no longer hot. */
 export function nextHotPeer(report: PeerReport, heritage: Heritage, thresholds: Loads): HotPeer | undefined {
   const { from, leaderMoved } = heritage;
   const { flow, nowMs, ...peer } = report;
@@ -77,7 +77,7 @@ export function nextHotPeer(report: PeerReport, heritage: Heritage, thresholds: 
     leaderTransferMs: leaderMoved ? nowMs : from.leaderTransferMs,
     updatedMs: nowMs,
   };
-  // What a Region reports first after a transfer was counted by the leader before.
+  // Ignore the first report after a transfer, because the previous leader counted that flow.
   if (leaderMoved) return base;
   const window = withFlow(from.window, flow, reportSeconds);
   const pending = joined(heritage.isInherited ? { ...from.pending, amounts: noLoads } : from.pending, flow);

@@ -1,6 +1,6 @@
 /**
- * A round of the hot-region scheduler: it levels the writes of hot Regions between stores, not the number of Regions.
- * Source: tikv/pd pkg/schedule/schedulers/hot_region.go.
+ * Runs a round of the hot-region scheduler, which balances the writes of hot Regions between stores. Source: tikv/pd
+ * pkg/schedule/schedulers/hot_region.go.
  */
 
 import type { Operator } from '../../model/operator';
@@ -14,10 +14,10 @@ import { prioritiesOf, zombieMs } from './settings';
 import type { Solution } from './solution';
 import { solve } from './solve';
 
-/** All that is kept between rounds. */
+/** The state that the scheduler keeps between rounds. */
 export interface HotRegionState {
   readonly pendings: readonly PendingMove[];
-  /** Where the last search found no simple move, the next looks for swaps. */
+  /** For each resource, true if the last search found no good simple move, so the next search also tries swaps. */
   readonly searchesReverts: Readonly<Partial<Record<HotResource, boolean>>>;
   readonly histories: Readonly<Partial<Record<HotResource, ReadonlyMap<number, LoadHistory>>>>;
 }
@@ -25,11 +25,11 @@ export interface HotRegionState {
 export const firstHotRegionState: HotRegionState = { pendings: [], searchesReverts: {}, histories: {} };
 
 export interface HotRegionInput extends Pick<ProblemParts, 'view' | 'choose' | 'regionOf'> {
-  /** The time of the reports and of what is pending, where that is not the view's. */
+  /** The current time for reports and pending moves. The default is the view's time. */
   readonly nowMs?: number;
-  /** What each store writes in a second. One that has not reported takes no part. */
+  /** The writes per second of each store. A store without an entry is ignored. */
   readonly flows: ReadonlyMap<number, Loads>;
-  /** As `HotPeerCache.hotPeers` gives them for `hot-region-cache-hits-threshold`. */
+  /** The result of `HotPeerCache.hotPeers` for `hot-region-cache-hits-threshold`. */
   readonly hotPeers: readonly HotPeer[];
 }
 
@@ -83,7 +83,7 @@ function movesOf(
   { source, target, main, revert }: Solution,
 ): PendingMove[] {
   if (source.isTiflash !== target.isTiflash) return [];
-  // PD notes the way back as one more in the same direction.
+  // PD records the reverse move of a swap as another move in the same direction.
   return [main, ...(revert === undefined ? [] : [revert])].map(({ peer }) => ({
     regionId: peer.regionId,
     fromStore: source.store.id,

@@ -1,7 +1,7 @@
 /**
- * What a store had to do in the last five minutes, every half minute. The ring starts with zeros, which no source exceeds
- * and no target is below: from PD's second look on it moves nothing until the ring is full.
- * Source: tikv/pd pkg/statistics/store_load.go, storeHistoryLoad.
+ * Keeps a ring buffer of a store's load, sampled every 30 s for five minutes. The ring starts with zeros, which
+ * disqualify all sources and targets, so after its first round PD moves nothing until the ring is full. Source:
+ * tikv/pd pkg/statistics/store_load.go, storeHistoryLoad.
  */
 import { type Loads, noLoads } from './dimension';
 
@@ -9,7 +9,7 @@ const sampleMs = 30_000;
 const sampleCount = 10;
 
 export interface LoadHistory {
-  /** Not in the order of time; empty before the first sample. */
+  /** The ring buffer, not in chronological order. Empty before the first sample. */
   readonly samples: readonly Loads[];
   readonly count: number;
   readonly lastMs: number;

@@ -1,6 +1,6 @@
 /**
- * What each store has to do now, what it will have once pending moves are done, and what it should have.
- * Source: tikv/pd pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
+ * Computes each store's current load, its load after pending moves, and its expected load. Source: tikv/pd
+ * pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
  */
 
 import { mapped } from '../../../../base/collections/mapped';
@@ -23,11 +23,11 @@ export interface LoadDetail {
   readonly isTiflash: boolean;
   readonly peers: readonly HotPeer[];
   readonly current: StoreLoad;
-  /** The lower and the higher of the current load and that after the pending moves. */
+  /** The minimum (`low`) and the maximum (`high`) of the current load and the load after pending moves. */
   readonly low: StoreLoad;
   readonly high: StoreLoad;
   readonly expected: Loads;
-  /** Standard deviation over the stores, as a part of what is expected. */
+  /** The standard deviation over all stores, as a fraction of the expected load. */
   readonly deviation: Loads;
   readonly history: readonly Loads[];
   readonly expectedHistory: readonly Loads[];
@@ -36,9 +36,9 @@ export interface LoadDetail {
 export interface LoadInput {
   readonly stores: readonly Store[];
   readonly profile: Profile;
-  /** A store that is not in it takes no part. */
+  /** The writes per second of each store. A store without an entry is ignored. */
   readonly flows: ReadonlyMap<number, Loads>;
-  /** Those that are hot enough. */
+  /** The peers that are hot enough to be moved. */
   readonly peers: readonly HotPeer[];
   readonly pendings: readonly PendingMove[];
   readonly history: ReadonlyMap<number, LoadHistory>;
@@ -48,7 +48,7 @@ type Part = Omit<LoadDetail, 'expected' | 'deviation' | 'expectedHistory'>;
 
 const noPeers: readonly HotPeer[] = [];
 
-/** By store. TiKV and TiFlash are expected to be level each among its own. */
+/** Returns the load details by store id. TiKV stores and TiFlash stores are balanced separately. */
 export function loadDetails(input: LoadInput, resource: HotResource): ReadonlyMap<number, LoadDetail> {
   const peers = groupBy(
     input.peers.filter(({ isLeader }) => isLeader || resource === 'write-peer'),
@@ -83,15 +83,15 @@ function partOf(
   return { store, isTiflash, peers, current, low, high, history };
 }
 
-/** A store that is closed for leaders in either direction takes no part where leaders move. */
+/** Returns true if a store takes part in balancing. Leader moves exclude TiFlash, and stores with paused transfers. */
 function takesPart(store: Store, isTiflash: boolean, resource: HotResource): boolean {
   if (resource === 'write-peer') return true;
   return !isTiflash && !store.pauseLeaderIn && !store.pauseLeaderOut;
 }
 
 /**
- * Returns the load by which a store is levelled. Its own figure counts all peers, so for leaders the hot ones stand in,
- * except for queries. For TiFlash PD always takes the sum of the peers.
+ * Returns the load by which a store is balanced. A store's own figures cover all its peers, so for leaders PD sums
+ * the hot peers instead, except for queries. For TiFlash PD always sums the peers.
  */
 function currentLoads(flows: Loads, ofPeers: Loads, isTiflash: boolean, resource: HotResource): Loads {
   if (resource === 'write-leader') return { byte: ofPeers.byte, key: ofPeers.key, query: flows.query };

@@ -6,7 +6,10 @@ import type { LoadDetail } from './load';
 import type { Problem } from './problem';
 import type { HotMove, Solution } from './solution';
 
-/** Returns none if one of them cannot be built, or if a Region is too large to move. Splits by buckets are not modelled. */
+/**
+ * Returns a solution's operators, or none if one cannot be built or a Region is too large. Bucket splits are not
+ * modelled.
+ */
 export function operatorsOf(problem: Problem, solution: Solution): readonly Operator[] {
   const { source, target, main, revert } = solution;
   const moves = revert === undefined ? [main] : [main, revert];

@@ -1,6 +1,6 @@
 /**
- * What operators of this scheduler will move from store to store, and what those that have ended have moved that the
- * stores' figures do not show yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
+ * Tracks the load that the hot-region scheduler's operators will move, or have moved but that the stores' figures do
+ * not show yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Loads } from './dimension';
@@ -14,12 +14,12 @@ export interface PendingMove {
   readonly end: { readonly atMs: number; readonly isSuccess: boolean } | null;
 }
 
-/** Those that PD still remembers: while it does, their Regions are not moved again. */
+/** Returns the moves that are running or ended less than `zombieMs` ago. Their Regions are not moved again. */
 export function remembered(pendings: readonly PendingMove[], nowMs: number): readonly PendingMove[] {
   return pendings.filter(({ end, zombieMs }) => end === null || nowMs - end.atMs < zombieMs);
 }
 
-/** The Region's operator has ended. */
+/** Marks the pending move of a Region as ended. */
 export function withEnd(
   pendings: readonly PendingMove[],
   regionId: number,
@@ -38,7 +38,7 @@ export interface PendingShare {
   readonly sign: 1 | -1;
 }
 
-/** What is pending for a store; a move that came to nothing has no weight. */
+/** Returns the pending load changes of a store. Failed moves are ignored. */
 export function pendingOf(pendings: readonly PendingMove[], storeId: number): readonly PendingShare[] {
   const shares: PendingShare[] = [];
   for (const { end, fromStore, toStore, loads } of pendings) {

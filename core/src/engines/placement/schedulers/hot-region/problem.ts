@@ -1,4 +1,4 @@
-/** All that a search for the best move looks at, computed once. Source: hot_region_solver.go, init and filterHotPeers. */
+/** Precomputes the inputs of the search for the best move. Source: hot_region_solver.go, init and filterHotPeers. */
 
 import type { Choose } from '../../choice';
 import type { ClusterView } from '../../model/cluster-view';
@@ -15,13 +15,13 @@ export interface Problem {
   readonly priorities: Priorities;
   readonly regionOf: (id: number) => Region | undefined;
   readonly details: ReadonlyMap<number, LoadDetail>;
-  /** By store, those that may be moved. */
+  /** The hot peers that may be moved, by store id. */
   readonly movable: ReadonlyMap<number, readonly HotPeer[]>;
-  /** By store, what its tenth peer has in each dimension; absent where it has fewer. */
+  /** The load of each store's tenth-hottest peer in each dimension. A store with fewer hot peers has no entry. */
   readonly tenth: ReadonlyMap<number, Loads>;
-  /** Loads that differ by less are equal. */
+  /** The granularity of comparisons: loads within one step count as equal. */
   readonly step: { readonly loads: Loads; readonly hotPeers: number };
-  /** Swaps are searched for, since the last search found nothing simple. */
+  /** True if the search also tries swaps, because the last search found no good simple move. */
   readonly searchesReverts: boolean;
 }
 
@@ -58,7 +58,7 @@ export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Pr
   };
 }
 
-/** The leader has moved lately: its figures are not settled yet. */
+/** Returns true if the peer's leader moved so recently that its figures are not reliable yet. */
 function isCoolingDown(view: ClusterView, { leaderTransferMs }: HotPeer, nowMs = view.nowMs): boolean {
   if (leaderTransferMs === null) return false;
   const seconds = view.config.schedule.hotRegionCacheHitsThreshold * reportSeconds;
@@ -75,7 +75,7 @@ function tenthOf(peers: readonly HotPeer[], priorities: Priorities): Loads {
   return mapLoads((dimension) => (priorities.includes(dimension) ? of(dimension) : 0));
 }
 
-/** The most loaded by one dimension and by the other in turn. */
+/** Returns up to `most` peers, alternately the most loaded in the first dimension and in the second. */
 function mostLoaded(peers: readonly HotPeer[], priorities: Priorities, most: number): readonly HotPeer[] {
   if (peers.length <= most) return peers;
   const taken = new Set<HotPeer>();

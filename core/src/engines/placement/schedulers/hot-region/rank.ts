@@ -1,6 +1,6 @@
 /**
- * How much a move is worth: its score in each of the two dimensions, and the rank of both together, by PD's formula v2.
- * Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
+ * Rates a move with PD's formula v2: a score for each of the two dimensions, and a rank for both together. Two stores
+ * are "level" if their loads are nearly equal. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
  */
 
 import type { Dimension } from './dimension';
@@ -9,14 +9,14 @@ import { hotSettings } from './settings';
 import { cautiousLoads, movedRate, pendingLoad, type Solution } from './solution';
 
 /**
- * 3: the two stores are level afterwards; 2: on the way there; 1: a little beyond; 0: no worse; −1: much beyond, but no
- * worse than it was; −2: worse.
+ * The effect of a move in one dimension. 3: the stores become level. 2: closer to level. 1: slightly overshoots. 0:
+ * no worse. −1: overshoots by far, but is no worse than before. −2: worse.
  */
 export type Score = 3 | 2 | 1 | 0 | -1 | -2;
 
 /**
- * 4: better in both; 3: the second no worse; 2: the second worse; 1: the second alone;
- * 0: good for a swap; −1: useless.
+ * The effect of a move in both dimensions. 4: both improve. 3: the first improves and the second is no worse. 2: the
+ * first improves and the second is worse. 1: only the second improves. 0: useful only in a swap. −1: useless.
  */
 export type Rank = 4 | 3 | 2 | 1 | 0 | -1;
 
@@ -26,14 +26,14 @@ export interface Ranked {
   readonly second: Score;
 }
 
-/** From which ratio of lower to higher on two stores are level, and nearly level. */
+/** The ratios of the lower to the higher load from which two stores count as level, and as nearly level. */
 interface Levels {
   readonly level: number;
   readonly nearlyLevel: number;
 }
 
 interface Ratios {
-  /** After the move: stricter than before it, so that a move is worth its while. */
+  /** The ratios after the move. They are stricter than those before it, so that a move makes a real difference. */
   readonly after: Levels;
   readonly before: Levels;
   readonly perceived: number;
@@ -61,7 +61,7 @@ export function rankOf(problem: Problem, solution: Solution): Ranked {
   if (isTooSmall) return useless;
   const [one, two] = priorities;
   const ofFirst = ratiosOf(hotSettings.greatDecRatio, 0.2, 0.02);
-  // The second is less demanding: nearly level for the first is level for it.
+  // The second dimension is less strict: what is nearly level in the first counts as level in the second.
   const ofSecond = ratiosOf(ofFirst.after.nearlyLevel, 0.3, 0.03);
   const first = scoreOf(problem, solution, one, ofFirst);
   const second = scoreOf(problem, solution, two, ofSecond);
@@ -79,7 +79,7 @@ interface Bounds {
   readonly better: number;
   readonly tooMuch: number;
   readonly most: number;
-  /** Close to level: one move at a time. */
+  /** True if the stores are nearly level, so only one move may be pending at a time. */
   readonly waitsForPending: boolean;
 }
 
@@ -107,7 +107,7 @@ function scoreOf(problem: Problem, solution: Solution, dimension: Dimension, rat
   return moved > bounds.tooMuch && moved <= bounds.most ? -1 : -2;
 }
 
-/** What has to be moved, at the least and at the most, for the two to be as level as `ratio`. */
+/** Returns the least and the most load to move so that the two stores are level within `ratio`. */
 function levelRange(high: number, low: number, ratio: number): readonly [number, number] {
   return [(high * ratio - low) / (1 + ratio), (high - low * ratio) / (1 + ratio)];
 }
@@ -133,7 +133,7 @@ function boundsOf({ high, low, ratios, minRate, tenth, fromLevel, toLevel }: Ran
       waitsForPending: true,
     };
   }
-  // Any move from the higher to the lower is better that is not tiny, and does not turn them round.
+  // Any move from the higher to the lower store is an improvement, unless it is tiny or reverses the imbalance.
   const better = Math.min(fromLevel * ratios.perceived, low * ratios.minHot, tenth);
   const beyond = (floor: number) => toLevel + ratios.perceived * (high - low - toLevel - floor);
   return { least: -minRate, better, tooMuch: beyond(better), most: beyond(0), waitsForPending: false };
@@ -143,7 +143,7 @@ function hasPending({ source, target }: Solution, dimension: Dimension): boolean
   return pendingLoad(source, dimension) + pendingLoad(target, dimension) >= 1;
 }
 
-/** Pending moves are taken several times over, the more so the nearer the two stores are. */
+/** The base factor by which pending loads are amplified. The amplification grows as the two loads get closer. */
 const pendingFactor = 2;
 
 function isTolerable({ source, target }: Solution, dimension: Dimension, isReverse: boolean): boolean {

@@ -2,29 +2,29 @@
 import type { Profile } from '../../profile';
 import { type Dimension, type HotResource, reportSeconds } from './dimension';
 
-/** The first dimension leads; the second may improve with it. */
+/** The two dimensions to balance, the more important first. */
 export type Priorities = readonly [Dimension, Dimension];
 
 export const hotSettings = {
-  /** A peer that moves has to have as much in one of the two dimensions. */
+  /** The minimum load that a move must transfer in at least one of the two dimensions. */
   minRate: { byte: 100, key: 10, query: 10 },
-  /** Reports after its end for which a move still counts, until the stores' figures show it. */
+  /** The number of reports for which a finished move still counts, until the stores' figures show it. */
   maxZombieRounds: 3,
-  /** The hottest peers of a store, no more. */
+  /** The most hot peers of one store that are considered. */
   maxPeerNumber: 1000,
-  /** Stores whose loads differ by less than this part of the highest are equals. */
+  /** Loads that differ by less than this fraction of the highest load count as equal. */
   rankStepRatio: 0.05,
   countRankStepRatio: 0.01,
-  /** Two stores are level from this ratio of the lower to the higher on. */
+  /** Two stores are balanced if the ratio of the lower load to the higher is at least this. */
   greatDecRatio: 0.95,
   /** A source is above the expected load by this factor, and a target below it. */
   toleranceRatio: 1.05,
 } as const;
 
-/** Moving data to TiFlash costs more: it may differ by so much more on either side. */
+/** The extra tolerance for TiFlash stores in both directions, because moving their data costs more. */
 export const tiflashTolerance = 0.1;
 
-/** Returns the dimensions that PD of this version levels a resource by. */
+/** Returns the dimensions by which this version of PD balances a resource. */
 export function prioritiesOf(resource: HotResource, { reportsQueries }: Profile): Priorities {
   if (resource === 'write-peer') return ['byte', 'key'];
   return [reportsQueries ? 'query' : 'key', 'byte'];

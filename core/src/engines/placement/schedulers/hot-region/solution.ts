@@ -1,4 +1,4 @@
-/** One way to move load: a hot peer from a store to another, perhaps with another one back. */
+/** Defines a solution: the move of a hot peer from one store to another, optionally swapped with a second peer. */
 import type { Region } from '../../model/region';
 import type { Dimension } from './dimension';
 import type { HotPeer } from './hot-peer';
@@ -13,16 +13,16 @@ export interface Solution {
   readonly source: LoadDetail;
   readonly target: LoadDetail;
   readonly main: HotMove;
-  /** Goes the other way, so that the other dimension does not get worse. */
+  /** A move in the opposite direction, which keeps the other dimension from getting worse. */
   readonly revert?: HotMove;
 }
 
-/** What the target gains, and the source loses; below 0 where more comes back. */
+/** Returns the net load that moves from the source to the target. It is negative if the reverse move is larger. */
 export function movedRate({ main, revert }: Solution, dimension: Dimension): number {
   return main.peer.loads[dimension] - (revert?.peer.loads[dimension] ?? 0);
 }
 
-/** The loads for which the move is least worth: pending moves reckoned against it. */
+/** Returns the pessimistic loads of the two stores: pending moves are counted so that they argue against this move. */
 export function cautiousLoads(
   solution: Solution,
   dimension: Dimension,

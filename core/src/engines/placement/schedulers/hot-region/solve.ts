@@ -1,4 +1,4 @@
-/** Looks at every source, hot peer and target, and takes the best. Source: hot_region_solver.go, solve. */
+/** Searches all sources, hot peers and targets for the best move. Source: hot_region_solver.go, solve. */
 import { isReplicated, snapshotSenderFilter } from '../../filter/region-filter';
 import type { Operator } from '../../model/operator';
 import { peerOnStore, type Region } from '../../model/region';
@@ -17,7 +17,7 @@ export interface Found {
   readonly operators: readonly Operator[];
 }
 
-/** Nothing where no move makes the stores more level. */
+/** Returns the best solution, or undefined if no move improves the balance. */
 export function solve(problem: Problem): Found | undefined {
   const search = new Search(problem);
   for (const source of sourcesOf(problem)) {
@@ -26,12 +26,12 @@ export function solve(problem: Problem): Found | undefined {
       if (region !== undefined && canSendSnapshot(problem, region)) search.from(source, { peer, region });
     }
   }
-  // Of equals PD keeps the one that its hash map gave first.
+  // On a tie, PD keeps the solution that its hash map yields first.
   return problem.choose(search.best);
 }
 
 class Search {
-  /** Equally good. */
+  /** The best solutions so far, all equally good. */
   best: readonly Found[] = [];
 
   constructor(private readonly problem: Problem) {}
@@ -51,7 +51,7 @@ class Search {
     }
   }
 
-  /** A simple move that is better in the first dimension and no worse in the second. */
+  /** Returns true if the best solution is a simple move that improves the first dimension and does not worsen the second. */
   private isGoodEnough(): boolean {
     const best = this.best[0]?.solution;
     return best !== undefined && best.ranked.rank > 2 && best.revert === undefined;
@@ -75,14 +75,14 @@ class Search {
   }
 }
 
-/** A swap has to be better in the first dimension and no worse in the second. */
+/** Returns true if a solution is acceptable. A swap must improve the first dimension and not worsen the second. */
 function isAvailable({ ranked, revert }: RankedSolution): boolean {
   return ranked.rank >= 3 || (ranked.rank > 0 && revert === undefined);
 }
 
 const levelDeviation = 0.1;
 
-/** Where the stores are level in a dimension nothing is moved for its sake. */
+/** Returns true if the stores are already balanced in the dimension that the move would improve. */
 function isLevel({ priorities }: Problem, { source, ranked }: RankedSolution): boolean {
   const [one, two] = priorities;
   const isBelow = (dimension: Dimension, most: number) => source.deviation[dimension] < most;
@@ -92,7 +92,7 @@ function isLevel({ priorities }: Problem, { source, ranked }: RankedSolution): b
   return first ? ranked.rank === 2 || ranked.rank === 3 : second && ranked.rank === 1;
 }
 
-/** Healthy and as its rules want it, and with the peer, or the leader, where the statistics say. */
+/** Returns a hot peer's Region if it is healthy, satisfies its rules, and still has the peer or leader on that store. */
 function movableRegion(problem: Problem, { regionId }: HotPeer, storeId: number): Region | undefined {
   const region = problem.regionOf(regionId);
   if (region === undefined || region.downPeers.length > 0 || !isReplicated(problem.view, region)) {
