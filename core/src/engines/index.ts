@@ -1,5 +1,6 @@
 /**
- * The logic of the real systems: Raft, elections, PD's decisions, and the formulas of sizing. An engine reads no files.
+ * The engines implement the logic of real systems: Raft, elections, PD's decisions and sizing formulas. They read no
+ * files.
  */
 
 export { derivationLines } from './formula/derivation';

@@ -6,7 +6,7 @@ import { broadcastAppend, sendAppend } from './replicate';
 import { continueTransfer } from './roles/transfer';
 import { type Progress, ProgressState } from './tracker/progress';
 
-/** A member has stored entries, or refuses them. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp. */
+/** Handles a member's acceptance or rejection of entries. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp. */
 export function appendAnswered(
   node: RaftNode,
   leadership: Leadership,
@@ -25,7 +25,7 @@ export function appendAnswered(
   if (!progress.maybeUpdate(index) && !reconnects) return;
   resume(node, progress, index);
   const own = progress.id === node.id;
-  // What is committed already commits nothing more.
+  // An acknowledgement of committed entries cannot advance the commit index.
   if (index > node.log.committed && maybeCommit(node, leadership)) {
     releaseEarlyReads(node, leadership);
     if (broadcastsCommit(node, leadership)) broadcastAppend(node, leadership);
@@ -38,7 +38,7 @@ export function appendAnswered(
   continueTransfer(node, leadership, progress);
 }
 
-/** raft-rs: a snapshot that a member asked for may say nothing new; its installation is an answer all the same. */
+/** Returns true if the pending snapshot is installed. In raft-rs, a requested snapshot may not advance the match index. */
 function isInstalled({ state, match, pendingSnapshot }: Progress): boolean {
   return state === ProgressState.Snapshot && match >= pendingSnapshot;
 }
@@ -50,7 +50,7 @@ function resume(node: RaftNode, progress: Progress, index: number): void {
       progress.becomeReplicate();
       break;
     case ProgressState.Snapshot:
-      // Whatever snapshot it was that the member got: the log goes on from there.
+      // The log continues from the member's snapshot, whichever snapshot that was.
       if (progress.match + 1 < node.log.firstIndex) break;
       node.settings.observer?.({ id: node.id, kind: 'snapshot-recovered', peer: progress });
       progress.becomeProbe();
@@ -61,19 +61,22 @@ function resume(node: RaftNode, progress: Progress, index: number): void {
   }
 }
 
-/** raft-rs keeps quiet about commits, unless a membership change waits for them. Source: raft.rs, should_bcast_commit. */
+/**
+ * Returns true if a commit is broadcast. raft-rs may skip it unless a membership change is pending. Source: raft.rs,
+ * should_bcast_commit.
+ */
 function broadcastsCommit(node: RaftNode, leadership: Leadership): boolean {
   return !node.settings.skipCommitBroadcast || leadership.pendingConfIndex > node.log.applied;
 }
 
-/** Does a member whose answer commits nothing get an append, even an empty one? */
+/** Returns true if a member whose answer commits nothing still needs an append, possibly an empty one. */
 function wantsMore(node: RaftNode, progress: Progress, wasPaused: boolean): boolean {
   return node.settings.skipCommitBroadcast ? wasPaused : progress.canBumpCommit(node.log.committed);
 }
 
 /**
- * Goes back to where the logs may agree. With the term of the hint the leader skips all of its own entries of later
- * terms, since the follower has none of them. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp rejected.
+ * Moves a member's next index back to where the logs may agree. The leader skips its own entries of terms after the
+ * hint's term, because the follower has none of them. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp rejected.
  */
 function appendRejected(node: RaftNode, leadership: Leadership, progress: Progress, message: Message): void {
   const { id, log, settings } = node;
@@ -90,7 +93,10 @@ function appendRejected(node: RaftNode, leadership: Leadership, progress: Progre
   sendAppend(node, leadership, progress, true);
 }
 
-/** A member asks for a snapshot; false where that is outdated. Source: tikv/raft-rs progress.rs, maybe_decr_to. */
+/**
+ * Records a member's request for a snapshot. Returns false if it is stale. Source: tikv/raft-rs progress.rs,
+ * maybe_decr_to.
+ */
 function snapshotWished(leadership: Leadership, progress: Progress, message: Message): boolean {
   const { index, requestSnapshot } = message;
   if (progress.state === ProgressState.Replicate && index < progress.match) return false;
@@ -101,7 +107,7 @@ function snapshotWished(leadership: Leadership, progress: Progress, message: Mes
   return true;
 }
 
-/** A member confirms the leader. Source: etcd-io/raft raft.go, stepLeader, MsgHeartbeatResp. */
+/** Handles a member's response to a heartbeat. Source: etcd-io/raft raft.go, stepLeader, MsgHeartbeatResp. */
 export function heartbeatAnswered(
   node: RaftNode,
   leadership: Leadership,
@@ -112,22 +118,22 @@ export function heartbeatAnswered(
   progress.flowPaused = false;
   const wishes = leadership.snapshotWishes?.has(progress.id) ?? false;
   const behind = progress.match < node.log.lastIndex || wishes;
-  // A full window gets an empty append; a probing member too, to find out that it is there again.
+  // Send an append even if it is empty. It unblocks a full window, and shows that a probed member is back.
   if (behind || progress.state === ProgressState.Probe) sendAppend(node, leadership, progress, true);
   if (message.context !== null) readAcknowledged(node, leadership, progress.id, message.context);
 }
 
-/** The application tells what became of a snapshot. Source: etcd-io/raft raft.go, stepLeader, MsgSnapStatus. */
+/** Handles the application's report on a snapshot transfer. Source: etcd-io/raft raft.go, stepLeader, MsgSnapStatus. */
 export function snapshotReported(node: RaftNode, progress: Progress, succeeded: boolean): void {
   if (progress.state !== ProgressState.Snapshot) return;
   if (!succeeded) progress.pendingSnapshot = 0;
   progress.becomeProbe();
   node.settings.observer?.({ id: node.id, kind: 'snapshot-reported', succeeded, peer: progress });
-  // The member's own answer, or the next heartbeat's, tells how to go on.
+  // Wait for the member's response to the snapshot, or to the next heartbeat, before sending more.
   progress.flowPaused = true;
 }
 
-/** Messages to a member are being lost. Source: etcd-io/raft raft.go, stepLeader, MsgUnreachable. */
+/** Handles a report that messages to a member are being lost. Source: etcd-io/raft raft.go, stepLeader, MsgUnreachable. */
 export function peerUnreachable(node: RaftNode, progress: Progress): void {
   if (progress.state === ProgressState.Replicate) progress.becomeProbe();
   node.settings.observer?.({ id: node.id, kind: 'unreachable', peer: progress });

@@ -4,9 +4,9 @@ import type { Leadership, RaftNode } from './node';
 import { send } from './send';
 
 /**
- * A leader appends proposals to its log and acknowledges them to itself as soon as they are durable. False, and nothing
- * done, where too much is uncommitted already; entries without payload always go in, and so does anything where nothing
- * is uncommitted. Source: etcd-io/raft raft.go, appendEntry.
+ * Appends proposals to the leader's log; the leader acknowledges them to itself once they are durable. Returns false
+ * without appending if they would exceed the limit on uncommitted bytes. Empty entries are always accepted, and so is
+ * any proposal while nothing is uncommitted. Source: etcd-io/raft raft.go, appendEntry.
  */
 export function appendEntries(node: RaftNode, leadership: Leadership, proposals: readonly Entry[]): boolean {
   const bytes = payloadBytesOf(proposals);

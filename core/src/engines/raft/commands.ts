@@ -16,12 +16,12 @@ export function propose(node: RaftNode, data: unknown, bytes: number): StepResul
   return proposeEntries(node, [normalEntry(data, bytes)]);
 }
 
-/** Proposes a membership change; `v1` takes the older entry type, for one change. */
+/** Proposes a membership change. With `v1`, it uses the older entry type, which holds a single change. */
 export function proposeConfChange(node: RaftNode, change: ConfChange, v1 = false): StepResult {
   return proposeEntries(node, [confChangeEntry(change, v1)]);
 }
 
-/** Proposes entries together: all or none. */
+/** Proposes several entries atomically. */
 export function proposeEntries(node: RaftNode, entries: readonly Entry[]): StepResult {
   if (entries.length === 0) return StepResult.Malformed;
   if (node.leadership !== null) return leaderPropose(node, node.leadership, entries);
@@ -31,43 +31,43 @@ export function proposeEntries(node: RaftNode, entries: readonly Entry[]): StepR
   return stepChecked(node, message);
 }
 
-/** Asks the leader, here or elsewhere, to hand over to `transferee`. */
+/** Asks the leader, which may be another node, to transfer leadership to `transferee`. */
 export function transferLeader(node: RaftNode, transferee: number): StepResult {
   return stepChecked(node, local(node, MessageType.TransferLeader, transferee));
 }
 
-/** The application knows that the leader is gone. */
+/** Makes a follower forget its leader, because the application knows that the leader is gone. */
 export function forgetLeader(node: RaftNode): StepResult {
   return stepChecked(node, local(node, MessageType.ForgetLeader, none));
 }
 
-/** Asks for an index that a read can be served at; it comes as a read state with this context. */
+/** Requests an index at which a read is safe. The answer arrives as a read state with this context. */
 export function readIndex(node: RaftNode, context: string): StepResult {
   const message = local(node, MessageType.ReadIndex, none);
   message.context = context;
   return stepChecked(node, message);
 }
 
-/** A leader sends heartbeats now. */
+/** Sends heartbeats now if the node is the leader. */
 export function beat(node: RaftNode): void {
   if (node.leadership !== null) broadcastHeartbeat(node, node.leadership);
 }
 
-/** Messages to a member do not arrive. */
+/** Reports that messages to a member do not arrive. */
 export function reportUnreachable(node: RaftNode, id: number): void {
   const progress = node.leadership?.get(id);
   if (progress !== undefined) peerUnreachable(node, progress);
 }
 
-/** What became of a snapshot that was sent to a member. */
+/** Reports whether a snapshot reached a member. */
 export function reportSnapshot(node: RaftNode, id: number, succeeded: boolean): void {
   const progress = node.leadership?.get(id);
   if (progress !== undefined) snapshotReported(node, progress, succeeded);
 }
 
 /**
- * A follower whose state machine is damaged asks for a snapshot; false where it cannot: it leads, has no leader, one is
- * on its way, or its log is not of this term. Source: tikv/raft-rs raft.rs, request_snapshot.
+ * Requests a snapshot for a follower with a damaged state machine. Returns false if the node leads, has no leader,
+ * already awaits a snapshot, or has no entry of the current term. Source: tikv/raft-rs raft.rs, request_snapshot.
  */
 export function requestSnapshot(node: RaftNode): boolean {
   const { log, lead } = node;
@@ -79,7 +79,7 @@ export function requestSnapshot(node: RaftNode): boolean {
   return true;
 }
 
-/** Turns group commit on or off and says which group each member is in. Source: tikv/raft-rs raft.rs, enable_group_commit. */
+/** Turns group commit on or off, and assigns members to groups. Source: tikv/raft-rs raft.rs, enable_group_commit. */
 export function setGroupCommit(node: RaftNode, enabled: boolean, groups: CommitGroups): void {
   node.extras = { ...node.extras, groupCommit: { enabled, groups } };
   const { leadership } = node;
@@ -87,8 +87,8 @@ export function setGroupCommit(node: RaftNode, enabled: boolean, groups: CommitG
 }
 
 /**
- * Do commits hold in two groups by now? Undefined where the node cannot tell: it does not lead, or has not applied an
- * entry of its term. Source: tikv/raft-rs raft.rs, check_group_commit_consistent.
+ * Returns true if committed entries are replicated in two groups. Returns undefined if the node does not lead, or has
+ * not applied an entry of its term. Source: tikv/raft-rs raft.rs, check_group_commit_consistent.
  */
 export function isGroupCommitConsistent(node: RaftNode): boolean | undefined {
   const { leadership, log } = node;
