@@ -2,7 +2,7 @@ import { groupJointIndex } from './group-commit';
 import type { Leadership, RaftNode } from './node';
 import { jointIndex } from './quorum';
 
-/** The greatest index that the group's rule calls committed, whatever its term. */
+/** Returns the greatest index that is replicated on a quorum, and in two groups if group commit is on. Ignores terms. */
 function replicatedIndex(node: RaftNode, { incoming, outgoing }: Leadership): number {
   const { groupCommit } = node.extras;
   return groupCommit?.enabled === true
@@ -10,12 +10,12 @@ function replicatedIndex(node: RaftNode, { incoming, outgoing }: Leadership): nu
     : jointIndex(incoming, outgoing);
 }
 
-/** Commits what the quorum has; true where that is more than before. */
+/** Commits the entries that a quorum has. Returns true if the commit index advanced. */
 export function maybeCommit(node: RaftNode, leadership: Leadership): boolean {
   return node.log.maybeCommit(replicatedIndex(node, leadership), node.term);
 }
 
-/** Has the leader committed an entry of its own term? Only then does it know what is committed (paper 8). */
+/** Returns true if the leader has committed an entry of its term. Only then is its commit index up to date (paper 8). */
 export function committedInTerm(node: RaftNode): boolean {
   return node.log.termAt(node.log.committed) === node.term;
 }

@@ -6,19 +6,19 @@ import { switchTo } from './reconfigure';
 import { becomeFollower } from './roles/become';
 import type { Settings } from './settings';
 
-/** A node as it starts, for the first time or again. */
+/** The options for starting or restarting a node. */
 export interface NodeOptions {
-  /** From 1; 0 and the negative ones are no nodes. */
+  /** A positive id. 0 and negative ids are reserved. */
   readonly id: number;
   readonly settings: Settings;
   readonly storage: Storage;
-  /** The last index that the state machine has applied, where that is more than storage's first. */
+  /** The last index that the state machine has applied, if that is beyond the start of the stored log. */
   readonly applied?: number;
 }
 
 /**
- * Starts a node from what its storage holds. Throws a `RangeError` where that contradicts itself: no message leads
- * there, only a lost or mixed-up disk. Source: etcd-io/raft raft.go, newRaft.
+ * Starts a node from its storage. Throws a `RangeError` if the storage is inconsistent, which only a lost or wrong
+ * disk can cause, never a message. Source: etcd-io/raft raft.go, newRaft.
  */
 export function createNode({ id, settings, storage, applied = 0 }: NodeOptions): RaftNode {
   if (!(id > 0)) throw new RangeError(`${id} is not the id of a node`);

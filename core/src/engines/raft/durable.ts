@@ -5,7 +5,7 @@ import type { RaftNode } from './node';
 import { proposeLeave } from './propose';
 import { StepResult } from './step-result';
 
-/** The append thread has written what it was given. Source: etcd-io/raft raft.go, MsgStorageAppendResp. */
+/** Handles the completion of a write by the append thread. Source: etcd-io/raft raft.go, MsgStorageAppendResp. */
 export function appendWritten(
   node: RaftNode,
   term: number,
@@ -14,7 +14,7 @@ export function appendWritten(
   snapshot: Snapshot | null,
 ): void {
   if (index !== 0) {
-    // In a later term the entries may have been replaced, and the replacement may still be on its way to the disk.
+    // Ignore a write from an older term: its entries may have been replaced by ones that are not durable yet.
     if (term < node.term) {
       node.settings.observer?.({
         id: node.id,
@@ -32,8 +32,8 @@ export function appendWritten(
 }
 
 /**
- * The application has applied entries up to `index`. A leader then leaves a joint configuration that says so.
- * Source: etcd-io/raft raft.go, appliedTo.
+ * Records that the application has applied entries up to `index`. A leader then leaves a joint configuration if
+ * `autoLeave` is set. Source: etcd-io/raft raft.go, appliedTo.
  */
 export function applied(node: RaftNode, index: number, bytes: number, payloadBytes: number): void {
   const { log, leadership } = node;
@@ -44,7 +44,7 @@ export function applied(node: RaftNode, index: number, bytes: number, payloadByt
   leadership.uncommittedBytes = Math.max(0, leadership.uncommittedBytes - payloadBytes);
 }
 
-/** Answers of the storage threads. */
+/** Handles a response from one of the storage threads. */
 export function stepStorage(node: RaftNode, message: Message): StepResult {
   const { type, from, term, index, logTerm, snapshot, entries } = message;
   if (!isLocalThread(from) && from !== none && from !== node.id) return StepResult.LocalMessage;

@@ -1,6 +1,6 @@
 /**
- * What a node tells its observer. Without an observer no event is made. Events are data, not log lines:
- * `tools/conformance/raft` words them as the reference does.
+ * Defines the events that a Raft node reports to its observer; none are created without an observer. Events are data,
+ * and `tools/conformance/raft` formats them as the log lines of etcd-io/raft.
  */
 
 import type { EntryType } from './log/entry';
@@ -10,7 +10,7 @@ import type { Message, MessageType } from './message';
 import type { Role } from './role';
 import type { Progress } from './tracker/progress';
 
-/** A log as an event shows it. */
+/** The indexes of a log at the time of an event. */
 export interface LogSummary {
   readonly committed: number;
   readonly applied: number;
@@ -20,7 +20,7 @@ export interface LogSummary {
   readonly unstableEntries: number;
 }
 
-/** The last entry of a log, and what a vote was asked with. */
+/** The node's last entry, vote and term, together with the vote request. */
 interface VoteEvent {
   readonly lastTerm: number;
   readonly lastIndex: number;
@@ -29,7 +29,7 @@ interface VoteEvent {
   readonly message: Message;
 }
 
-/** A snapshot that a follower got, and its log. */
+/** The follower's commit index, and the index and term of a snapshot that it received. */
 interface SnapshotEvent {
   readonly committed: number;
   readonly index: number;
@@ -38,7 +38,7 @@ interface SnapshotEvent {
 
 export type ConfChangeObjection = 'unapplied-change' | 'joint' | 'not-joint';
 
-/** What happens inside a node, by kind. Messages and progress are live: to be read at once, not kept. */
+/** An event inside a node. Its messages and progress objects are mutable, so read them at once and do not keep them. */
 export type RaftEvent = { readonly id: number } & (
   | {
       readonly kind: 'created';
@@ -172,5 +172,5 @@ export type RaftEvent = { readonly id: number } & (
   | { readonly kind: 'read-before-commit' }
 );
 
-/** Told of every event as it happens; where there is none, no event is even made. */
+/** Receives every event as it happens. */
 export type Observer = (event: RaftEvent) => void;

@@ -1,19 +1,19 @@
 import { majority } from '../../base/facts/majority';
 import type { Ack } from './quorum';
 
-/** A commit index, and whether at least two groups of stores have it. */
+/** A commit index, and whether at least two groups of stores have acknowledged it. */
 export interface GroupIndex {
   readonly index: number;
   readonly byGroups: boolean;
 }
 
-/** The group of each voter, such as its zone; 0 or absent where it has none. */
+/** The group of each voter, such as its zone. 0 or a missing entry means no group. */
 export type CommitGroups = ReadonlyMap<number, number>;
 
 /**
- * The greatest index that a majority and at least two groups have acknowledged: what DR Auto-Sync calls committed, so
- * that a lost site loses nothing. With one group only, the majority decides as long as every voter has a group, else
- * the slowest voter does. Source: tikv/raft-rs src/quorum/majority.rs, committed_index.
+ * Returns the greatest index that a majority and at least two groups have acknowledged. DR Auto-Sync commits by this
+ * rule, so that losing a site loses no data. If there is only one group, the majority decides when every voter has a
+ * group, and the slowest voter decides otherwise. Source: tikv/raft-rs src/quorum/majority.rs, committed_index.
  */
 export function groupMajorityIndex(acks: readonly Ack[], groups: CommitGroups): GroupIndex {
   if (acks.length === 0) return { index: Number.POSITIVE_INFINITY, byGroups: true };
@@ -31,7 +31,10 @@ export function groupMajorityIndex(acks: readonly Ack[], groups: CommitGroups): 
   return { index, byGroups: false };
 }
 
-/** Both halves; by groups only where both are. Source: tikv/raft-rs src/quorum/joint.rs, committed_index. */
+/**
+ * Returns the group commit index of both halves of a joint configuration. Source: tikv/raft-rs src/quorum/joint.rs,
+ * committed_index.
+ */
 export function groupJointIndex(
   incoming: readonly Ack[],
   outgoing: readonly Ack[],

@@ -6,7 +6,7 @@ import { acknowledge } from './receive';
 import { switchTo } from './reconfigure';
 import { StepResult } from './step-result';
 
-/** A follower gets a snapshot (paper 7). Source: etcd-io/raft raft.go, handleSnapshot. */
+/** Handles a snapshot on a follower (paper 7). Source: etcd-io/raft raft.go, handleSnapshot. */
 export function receiveSnapshot(node: RaftNode, { from, snapshot }: Message): StepResult {
   if (snapshot === null) return StepResult.Malformed;
   const { id, log } = node;
@@ -18,7 +18,7 @@ export function receiveSnapshot(node: RaftNode, { from, snapshot }: Message): St
   return StepResult.Ok;
 }
 
-/** False where the snapshot says nothing new or cannot be used. Source: etcd-io/raft raft.go, restore. */
+/** Installs a snapshot. Returns false if it is outdated or unusable. Source: etcd-io/raft raft.go, restore. */
 function install(node: RaftNode, snapshot: Snapshot): boolean {
   const { id, log } = node;
   const { index, term, confState } = snapshot;

@@ -2,9 +2,8 @@ import { type Entry, noEntries } from './log/entry';
 import type { Snapshot } from './log/snapshot';
 
 /**
- * What a message asks or answers; the names are those of the reference, without its `Msg`. Numbers, which the
- * bundler inlines: every message of every group is switched over several times. Source: etcd-io/raft
- * raftpb/raft.proto.
+ * The type of a message, named as in etcd-io/raft without the prefix `Msg`. The values are numbers that the bundler
+ * inlines, because every message passes several switches. Source: etcd-io/raft raftpb/raft.proto.
  */
 export enum MessageType {
   Hup,
@@ -33,52 +32,52 @@ export enum MessageType {
   ForgetLeader,
 }
 
-/** No node: nobody leads, nobody got the vote. */
+/** The id that means no node, for example no leader or no vote. */
 export const none = 0;
-/** The local thread that writes log, hard state and snapshots, as sender or receiver of a message. */
+/** The id of the local thread that writes the log, the hard state and snapshots. */
 export const appendThread = -1;
-/** The local thread that applies committed entries. */
+/** The id of the local thread that applies committed entries. */
 export const applyThread = -2;
 
-/** The context of a vote request that a leader asked for: it is granted inside the leader's lease (thesis 3.10). */
+/** The context of a vote request during a leader transfer. Voters grant it despite the leader's lease (thesis 3.10). */
 export const campaignTransfer = 'CampaignTransfer';
 
 /**
- * One shape for all messages, so that engines see one hidden class; a field that a type does not use is 0, false,
- * null or empty. Terms and indexes are whole numbers from 0.
+ * A Raft message. All types share one shape, so that V8 sees one hidden class; unused fields are 0, false, null or
+ * empty. Terms and indexes are non-negative integers.
  */
 export interface Message {
   type: MessageType;
   to: number;
   from: number;
-  /** 0 in messages that are valid in any term: proposals, reads, local ones. */
+  /** 0 in messages that are valid in any term: proposals, reads and local messages. */
   term: number;
-  /** Term of the entry at `index`; in a rejection, of the one at `rejectHint`. */
+  /** The term of the entry at `index` or, in a rejection, of the entry at `rejectHint`. */
   logTerm: number;
   index: number;
   commit: number;
-  /** Of a storage message: the vote to persist. */
+  /** In a storage message, the vote to persist. */
   vote: number;
   reject: boolean;
-  /** Where the rejecting follower guesses that the logs agree. */
+  /** The index at which the rejecting follower guesses that the logs agree. */
   rejectHint: number;
   entries: readonly Entry[];
   snapshot: Snapshot | null;
-  /** Of a read: what the asker knows it by. Of a vote: `campaignTransfer` or null. */
+  /** In a read, the requester's id for that read. In a vote request, `campaignTransfer` or null. */
   context: string | null;
-  /** Of a storage message: to be sent when the write is durable. */
+  /** In a storage message, the responses to send once the write is durable. */
   responses: readonly Message[];
-  /** raft-rs: term of the entry at `commit`, in votes and their rejections. */
+  /** raft-rs: the term of the entry at `commit`, in vote requests and their rejections. */
   commitTerm: number;
-  /** raft-rs: the follower wants a snapshot that holds at least this index; 0 = it does not. */
+  /** raft-rs: the minimum index of a snapshot that the follower requests, or 0 if it requests none. */
   requestSnapshot: number;
-  /** raft-rs: priority of the candidate. */
+  /** raft-rs: the priority of the candidate. */
   priority: number;
 }
 
 const noMessages: readonly Message[] = [];
 
-/** A message with every other field at its default. */
+/** Returns a message with all other fields at their defaults. */
 export function newMessage(type: MessageType, to: number): Message {
   return {
     type,
@@ -101,12 +100,15 @@ export function newMessage(type: MessageType, to: number): Message {
   };
 }
 
-/** The append and the apply thread: not nodes. */
+/** Returns true for the ids of the append thread and the apply thread, which are not nodes. */
 export function isLocalThread(id: number): boolean {
   return id === appendThread || id === applyThread;
 }
 
-/** Types that only a node itself, or its storage threads, may step. Source: etcd-io/raft util.go, isLocalMsg. */
+/**
+ * Returns true for types that only a node itself or its storage threads may send. Source: etcd-io/raft util.go,
+ * isLocalMsg.
+ */
 export function isLocalType(type: MessageType): boolean {
   switch (type) {
     case MessageType.Hup:
@@ -124,7 +126,7 @@ export function isLocalType(type: MessageType): boolean {
   }
 }
 
-/** Answers, which mean something only from a member. Source: etcd-io/raft util.go, isResponseMsg. */
+/** Returns true for responses, which are valid only from a member. Source: etcd-io/raft util.go, isResponseMsg. */
 export function isResponseType(type: MessageType): boolean {
   switch (type) {
     case MessageType.AppResp:

@@ -8,34 +8,34 @@ import type { ReadQueue, ReadState } from './reads';
 import { Role } from './role';
 import { Tracker } from './tracker/tracker';
 
-/** What only a leader has: the progress of the members, and what it has begun. It goes with the leadership. */
+/** The state that only a leader has: the members' progress and pending work. It is discarded when the node steps down. */
 export class Leadership extends Tracker {
   heartbeatElapsed = 0;
-  /** To whom leadership is being transferred (thesis 3.10). */
+  /** The target of a running leadership transfer, or `none` (thesis 3.10). */
   transferee = none;
-  /** No membership change is proposed before this index is applied: there may be one up to here. */
+  /** The last index that may hold a membership change. No new change is accepted until this index is applied. */
   pendingConfIndex = 0;
-  /** Bytes of payload that are appended and not yet applied: an estimate that is never too high. */
+  /** A lower estimate of the payload bytes that are appended but not yet applied. */
   uncommittedBytes = 0;
-  /** Reads that wait, for a quorum or for the first commit of the term. */
+  /** The reads that wait for a quorum, or for the first commit of the term. */
   reads: ReadQueue | null = null;
-  /** raft-rs: members that asked for a snapshot, and the index that it must have at least. */
+  /** raft-rs: the members that requested a snapshot, with the minimum index that each needs. */
   snapshotWishes: Map<number, number> | null = null;
 }
 
-/** An append that has not left yet; its message has this very list. */
+/** An append that has not been sent yet. `entries` is the same array as in `message`, so entries can be added. */
 export interface UnsentAppend {
   readonly message: Message;
   readonly entries: Entry[];
 }
 
-/** Messages and reads since the last ready. */
+/** The messages and read states that a node has produced since the last `Ready`. */
 export class Outbox {
-  /** raft-rs: appends that more entries may join. */
+  /** raft-rs: the appends to which more entries may be added. */
   private unsent: UnsentAppend[] | null = null;
-  /** May leave at once. */
+  /** The messages that may be sent at once. */
   messages: Message[] = [];
-  /** May leave, or be stepped here, when all that is unstable now is durable. */
+  /** The messages that may be sent, or stepped locally, only after the currently unstable state is durable. */
   afterAppend: Message[] = [];
   readStates: ReadState[] = [];
 
@@ -44,7 +44,7 @@ export class Outbox {
     else this.unsent.push(append);
   }
 
-  /** The last append to a member, if one is waiting. */
+  /** Returns the last unsent append to a member, if there is one. */
   unsentTo(id: number): UnsentAppend | undefined {
     if (this.unsent === null) return undefined;
     for (let at = this.unsent.length - 1; at >= 0; at--) {
@@ -55,30 +55,30 @@ export class Outbox {
   }
 }
 
-/** What `advance` will acknowledge of the ready that was taken, where storage writes are synchronous. */
+/** The work of the last `Ready` that `advance` will acknowledge, if storage writes are synchronous. */
 export interface Acknowledgement {
-  /** The node's answers to itself. */
+  /** The node's responses to itself. */
   readonly own: readonly Message[];
   readonly term: number;
-  /** The last entry that will be durable; index 0 where there is none. */
+  /** The index of the last entry that will be durable, or 0 if there is none. */
   readonly stableIndex: number;
   readonly stableTerm: number;
   readonly snapshot: Snapshot | null;
-  /** The last entry that will be applied; 0 where there is none. */
+  /** The index of the last entry that will be applied, or 0 if there is none. */
   readonly appliedIndex: number;
   readonly appliedBytes: number;
   readonly appliedPayloadBytes: number;
 }
 
-/** DR Auto-Sync at this node: commits need two groups of stores while it is on. */
+/** The node's state for DR Auto-Sync. While it is enabled, a commit needs two groups of stores. */
 export interface GroupCommit {
   readonly enabled: boolean;
   readonly groups: CommitGroups;
 }
 
-/** What raft-rs has beyond the reference; most nodes have none of it. */
+/** The state that raft-rs adds to etcd-io/raft. Most nodes share one default object. */
 export interface Extras {
-  /** This node asks for a snapshot with at least this index; 0 = it does not. */
+  /** The minimum index of the snapshot that this node requests, or 0 if it requests none. */
   readonly requestedSnapshot: number;
   readonly groupCommit: GroupCommit | null;
 }
@@ -86,43 +86,43 @@ export interface Extras {
 const noExtras: Extras = { requestedSnapshot: 0, groupCommit: null };
 
 /**
- * The state of one member of a Raft group: engine state, mutated by the functions of this folder and by nobody else.
- * Small on purpose, since groups come by the hundred thousand: one object with its log, and what an idle follower does
- * not need is null. Source: etcd-io/raft raft.go, raft, and rawnode.go.
+ * The state of one member of a Raft group. Only the functions in this folder mutate it. It is kept small, because
+ * there may be a hundred thousand groups: it is one object with its log, and fields that an idle follower does not
+ * need are null. Source: etcd-io/raft raft.go, raft, and rawnode.go.
  */
 export class RaftNode extends RaftLog {
   term = 0;
   vote = none;
   lead = none;
   role = Role.Follower;
-  /** Ticks since the leader was heard of; at a leader, since its last check of the quorum. */
+  /** The ticks since the last message from the leader or, on a leader, since its last quorum check. */
   electionElapsed = 0;
-  /** Drawn anew with every change of role or term. */
+  /** The randomised timeout in ticks. It is drawn again on every change of role or term. */
   electionTimeout = 0;
   configuration: Configuration = emptyConfiguration;
   leadership: Leadership | null = null;
-  /** The answers to the election that this node holds, its own included. */
+  /** The responses to this node's current election, including its own vote. */
   votes: Map<number, boolean> | null = null;
   outbox: Outbox | null = null;
   acknowledgement: Acknowledgement | null = null;
-  /** What the last ready said; leader and role in one number. */
+  /** The state that the last `Ready` reported. `acceptedSoftState` is a value of `softState`. */
   acceptedTerm = 0;
   acceptedVote = none;
   acceptedCommit = 0;
   acceptedSoftState = none;
   extras: Extras = noExtras;
 
-  /** The node as its log. */
+  /** The node itself, viewed as its log. */
   get log(): RaftLog {
     return this;
   }
 
-  /** May it campaign: is it a voter, with its log in order? */
+  /** True if the node may campaign: it is a voter and has no pending snapshot. */
   get promotable(): boolean {
     return this.configuration.electors.includes(this.id) && !this.hasSnapshot;
   }
 
-  /** Leader and role in one number, to see whether they changed. */
+  /** The leader and the role packed into one number, for detecting a change. */
   get softState(): number {
     return this.lead * 4 + this.role;
   }

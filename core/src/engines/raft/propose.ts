@@ -7,13 +7,13 @@ import type { Leadership, RaftNode } from './node';
 import { broadcastAppend } from './replicate';
 import { StepResult } from './step-result';
 
-/** A leader takes proposals into its log and sends them out. Source: etcd-io/raft raft.go, stepLeader, MsgProp. */
+/** Appends proposals to the leader's log and broadcasts them. Source: etcd-io/raft raft.go, stepLeader, MsgProp. */
 export function leaderPropose(
   node: RaftNode,
   leadership: Leadership,
   proposals: readonly Entry[],
 ): StepResult {
-  // A leader that was removed serves until it steps down, but takes nothing new.
+  // A removed leader serves until it steps down, but accepts no new proposals.
   if (!node.configuration.members.includes(node.id)) return StepResult.ProposalDropped;
   const { transferee } = leadership;
   if (transferee !== none) {
@@ -29,7 +29,10 @@ export function leaderPropose(
   return StepResult.Ok;
 }
 
-/** A membership change that cannot be made now becomes an empty entry; one that can is the pending one. */
+/**
+ * Returns the entry to append. Marks a valid membership change as pending, and replaces an invalid one with an empty
+ * entry.
+ */
 function examine(node: RaftNode, leadership: Leadership, proposal: Entry, at: number): Entry {
   const { change, type } = proposal;
   if (change === null) return proposal;
@@ -51,7 +54,7 @@ function examine(node: RaftNode, leadership: Leadership, proposal: Entry, at: nu
   return emptyEntry;
 }
 
-/** One change at a time, and a joint configuration is left before the next (thesis 4.1 and 4.3). */
+/** Returns why a change is invalid now. Only one may be pending, and a joint state must end first (thesis 4.1 and 4.3). */
 function objectionTo(
   node: RaftNode,
   { pendingConfIndex }: Leadership,
@@ -66,7 +69,7 @@ function objectionTo(
 
 const leaveEntry = confChangeEntry(leaveJoint);
 
-/** A leader proposes to leave the joint configuration that says that it leaves by itself. */
+/** Proposes to leave a joint configuration that has `autoLeave` set. */
 export function proposeLeave(node: RaftNode, leadership: Leadership): void {
   const { id, configuration, settings } = node;
   const result = leaderPropose(node, leadership, [leaveEntry]);

@@ -1,15 +1,15 @@
 import { majority } from '../../base/facts/majority';
 
-/** What a voter has acknowledged: every index up to `match`. */
+/** A voter's acknowledgement of every index up to `match`. */
 export interface Ack {
   readonly id: number;
   readonly match: number;
 }
 
 /**
- * The greatest index that a majority has acknowledged; infinite without voters, so that an empty half of a joint
- * configuration decides nothing. Counts instead of sorting: groups are small, and nothing is allocated.
- * Source: etcd-io/raft quorum/majority.go, CommittedIndex; paper 5.3.
+ * Returns the greatest index that a majority has acknowledged. It is infinite without voters, so that an empty half
+ * of a joint configuration has no effect. It counts instead of sorting, because groups are small and that allocates
+ * nothing. Source: etcd-io/raft quorum/majority.go, CommittedIndex; paper 5.3.
  */
 export function majorityIndex(acks: readonly Ack[]): number {
   if (acks.length === 0) return Number.POSITIVE_INFINITY;
@@ -24,7 +24,10 @@ export function majorityIndex(acks: readonly Ack[]): number {
   return best;
 }
 
-/** What majorities of both halves have acknowledged. Source: etcd-io/raft quorum/joint.go; thesis 4.3. */
+/**
+ * Returns the greatest index that majorities of both halves have acknowledged. Source: etcd-io/raft quorum/joint.go;
+ * thesis 4.3.
+ */
 export function jointIndex(incoming: readonly Ack[], outgoing: readonly Ack[]): number {
   const index = majorityIndex(incoming);
   return outgoing.length === 0 ? index : Math.min(index, majorityIndex(outgoing));
@@ -32,7 +35,10 @@ export function jointIndex(incoming: readonly Ack[], outgoing: readonly Ack[]): 
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** The state of an election in one half; it is won without voters. Source: etcd-io/raft quorum/majority.go, VoteResult. */
+/**
+ * Returns the result of an election in one half; an empty half wins. Source: etcd-io/raft quorum/majority.go,
+ * VoteResult.
+ */
 export function majorityVote(voters: readonly number[], votes: ReadonlyMap<number, boolean>): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;
@@ -47,7 +53,7 @@ export function majorityVote(voters: readonly number[], votes: ReadonlyMap<numbe
   return granted + missing >= needed ? 'pending' : 'lost';
 }
 
-/** An election is won in both halves, and lost in one. Source: etcd-io/raft quorum/joint.go, VoteResult. */
+/** Returns `won` if both halves are won, and `lost` if either is lost. Source: etcd-io/raft quorum/joint.go, VoteResult. */
 export function jointVote(
   incoming: readonly number[],
   outgoing: readonly number[],

@@ -7,8 +7,9 @@ import { broadcastHeartbeat } from './replicate';
 import { outboxOf, send } from './send';
 
 /**
- * A leader is asked for an index that a read may be served at (thesis 6.4). The reference answers at once where there is
- * one voter; but that one, too, may have lost its newest commit index with a crash, and must commit first.
+ * Handles a request for a read index on the leader (thesis 6.4). etcd-io/raft answers at once if there is a single
+ * voter. Here that voter also commits an entry of its term first, because a crash may have lost its latest commit
+ * index.
  */
 export function leaderRead(node: RaftNode, leadership: Leadership, request: Message): void {
   if (committedInTerm(node)) {
@@ -20,7 +21,7 @@ export function leaderRead(node: RaftNode, leadership: Leadership, request: Mess
   }
 }
 
-/** The first commit of the term lets the reads go on that came before it. */
+/** Serves the reads that were waiting for the first commit of the term. */
 export function releaseEarlyReads(node: RaftNode, leadership: Leadership): void {
   const { reads } = leadership;
   if (reads === null || reads.early.length === 0 || !committedInTerm(node)) return;
@@ -29,7 +30,7 @@ export function releaseEarlyReads(node: RaftNode, leadership: Leadership): void 
   for (const request of requests) serve(node, leadership, request);
 }
 
-/** At once by the lease or where one voter decides alone, else after a round of heartbeats that a quorum answers. */
+/** Answers a read at once under a lease or with a single voter, and otherwise after a quorum answers a heartbeat. */
 function serve(node: RaftNode, leadership: Leadership, request: Message): void {
   const { context } = request;
   if (context === null) return;
@@ -43,7 +44,7 @@ function serve(node: RaftNode, leadership: Leadership, request: Message): void {
   broadcastHeartbeat(node, leadership, context);
 }
 
-/** A leader that was removed or demoted may still lead a group of one, without being that one. */
+/** Returns true if the node is the only voter. A removed or demoted leader may still lead a group whose voter is another. */
 function decidesAlone({ id, configuration }: RaftNode): boolean {
   return configuration.isSingleton && configuration.electors.includes(id);
 }
@@ -53,7 +54,7 @@ function readsOf(leadership: Leadership): ReadQueue {
   return leadership.reads;
 }
 
-/** Somebody has confirmed the leader since the read with this context was asked. */
+/** Records that a member has confirmed the leader for a read, and answers the reads that now have a quorum. */
 export function readAcknowledged(
   node: RaftNode,
   leadership: Leadership,
@@ -66,7 +67,10 @@ export function readAcknowledged(
   for (const { request, index } of leadership.reads?.advance(context) ?? []) answer(node, request, index);
 }
 
-/** A smaller quorum may have been reached already. Source: tikv/raft-rs raft.rs, post_conf_change. */
+/**
+ * Checks pending reads after a membership change, which may have shrunk the quorum. Source: tikv/raft-rs raft.rs,
+ * post_conf_change.
+ */
 export function recheckReads(node: RaftNode, leadership: Leadership): void {
   const newest = leadership.reads?.newest ?? null;
   if (newest !== null) readAcknowledged(node, leadership, node.id, newest);

@@ -3,7 +3,7 @@ import type { Message } from './message';
 /** A read that waits until a quorum has confirmed the leader. */
 export interface PendingRead {
   readonly request: Message;
-  /** The commit index when it was asked. */
+  /** The commit index at the time of the request. */
   readonly index: number;
   readonly acks: Map<number, boolean>;
 }
@@ -14,23 +14,23 @@ export interface ReadState {
   readonly context: string;
 }
 
-/** Reads in the order in which they were asked; a confirmed one confirms all before. Source: etcd-io/raft read_only.go. */
+/** The pending reads in request order. Confirming a read confirms all earlier ones. Source: etcd-io/raft read_only.go. */
 export class ReadQueue {
   /** Reads that came before the first commit of the term. */
   early: Message[] = [];
   private readonly pending = new Map<string, PendingRead>();
 
-  /** A context that is waiting already is not added again. */
+  /** Adds a read, unless one with the same context is already pending. */
   add(context: string, index: number, request: Message): void {
     if (!this.pending.has(context)) this.pending.set(context, { request, index, acks: new Map() });
   }
 
-  /** Who has confirmed the leader since that read was asked; undefined where it is not waiting. */
+  /** Records a member's confirmation of a read. Returns all its confirmations, or undefined if it is not pending. */
   acknowledge(id: number, context: string): ReadonlyMap<number, boolean> | undefined {
     return this.pending.get(context)?.acks.set(id, true);
   }
 
-  /** Takes out the read and all before it. */
+  /** Removes and returns the read with this context and all earlier reads. */
   advance(context: string): readonly PendingRead[] {
     if (!this.pending.has(context)) return [];
     const done: PendingRead[] = [];
@@ -42,7 +42,7 @@ export class ReadQueue {
     return done;
   }
 
-  /** The context of the newest read: heartbeats carry it, so that a lost one is asked for again. */
+  /** The context of the newest read. Every heartbeat carries it, so a lost confirmation is requested again. */
   get newest(): string | null {
     let newest: string | null = null;
     for (const context of this.pending.keys()) newest = context;

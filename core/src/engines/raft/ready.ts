@@ -8,36 +8,36 @@ import type { ReadState } from './reads';
 import type { Role } from './role';
 import { stepChecked } from './step';
 
-/** What nobody needs after a restart. */
+/** The volatile state of a node, which need not survive a restart. */
 export interface SoftState {
   readonly lead: number;
   readonly role: Role;
 }
 
 /**
- * What a node wants done, in this order: write hard state, entries and snapshot, then send the messages, apply the
- * committed entries, and call `advance`. With asynchronous storage writes, messages to the two storage threads take
- * the place of all but the sending. Source: etcd-io/raft node.go, Ready.
+ * The work that a node asks of the application, in this order: write the hard state, entries and snapshot; send the
+ * messages; apply the committed entries; call `advance`. With asynchronous storage writes, the application only sends
+ * the messages, some of which go to the two storage threads. Source: etcd-io/raft node.go, Ready.
  */
 export interface Ready {
-  /** Null where nothing changed since the last ready; so the hard state. */
+  /** Each of the two states is null if it has not changed since the last `Ready`. */
   readonly softState: SoftState | null;
   readonly hardState: HardState | null;
   readonly readStates: readonly ReadState[];
-  /** To be appended to storage, over those that stand at the same indexes and after. */
+  /** The entries to append to storage, replacing those at the same and later indexes. */
   readonly entries: readonly Entry[];
-  /** Replaces everything in storage. */
+  /** A snapshot that replaces everything in storage. */
   readonly snapshot: Snapshot | null;
   readonly committedEntries: readonly Entry[];
   readonly messages: readonly Message[];
-  /** Must the write be durable before the messages leave? */
+  /** True if the write must be durable before the messages are sent. */
   readonly mustSync: boolean;
 }
 
 const noMessages: readonly Message[] = [];
 const noReadStates: readonly ReadState[] = [];
 
-/** Is there anything to do? Source: etcd-io/raft rawnode.go, HasReady. */
+/** Returns true if the node has work for the application. Source: etcd-io/raft rawnode.go, HasReady. */
 export function hasReady(node: RaftNode): boolean {
   const { log } = node;
   return (
@@ -51,8 +51,8 @@ export function hasReady(node: RaftNode): boolean {
 }
 
 /**
- * Takes what there is to do; it is not told again. Throws where the last ready still waits for `advance`: its entries
- * would never count as written. Source: etcd-io/raft rawnode.go, Ready and acceptReady.
+ * Returns the pending work, which is not reported again. Throws if `advance` was not called for the previous `Ready`,
+ * whose entries would then never count as written. Source: etcd-io/raft rawnode.go, Ready and acceptReady.
  */
 export function takeReady(node: RaftNode): Ready {
   if (node.acknowledgement !== null) throw new Error('a ready was taken without advancing past the last');
@@ -84,8 +84,8 @@ export function takeReady(node: RaftNode): Ready {
 }
 
 /**
- * What the last ready asked for is done: durable and applied. Only where storage writes are synchronous. Source:
- * etcd-io/raft rawnode.go, Advance.
+ * Acknowledges that the work of the last `Ready` is durable and applied. Only synchronous storage writes use it.
+ * Source: etcd-io/raft rawnode.go, Advance.
  */
 export function advance(node: RaftNode): void {
   const { acknowledgement } = node;
@@ -98,7 +98,7 @@ export function advance(node: RaftNode): void {
   applied(node, appliedIndex, acknowledgement.appliedBytes, acknowledgement.appliedPayloadBytes);
 }
 
-/** How many entries may be applied that are not durable here: all of them where `advance` tells of both at once. */
+/** Returns how many entries may be applied before they are durable. Unlimited if `advance` acknowledges both together. */
 function applyAhead({ settings, leadership }: RaftNode): number {
   if (!settings.asyncStorageWrites) return Number.POSITIVE_INFINITY;
   return leadership === null ? 0 : settings.maxApplyUnpersisted;
@@ -119,7 +119,7 @@ function hardStateChanged({
   return term !== acceptedTerm || vote !== acceptedVote || log.committed !== acceptedCommit;
 }
 
-/** The writes that a ready asks for. */
+/** The writes that a `Ready` asks for. */
 interface Work {
   readonly entries: readonly Entry[];
   readonly snapshot: Snapshot | null;
@@ -127,7 +127,7 @@ interface Work {
   readonly hardState: HardState | null;
 }
 
-/** Synchronous: messages to others leave after the write, those to the node itself wait for `advance`. */
+/** Returns the messages to send after a synchronous write. Keeps the node's messages to itself for `advance`. */
 function withAcknowledgement(
   node: RaftNode,
   outbox: Outbox | null,
@@ -158,7 +158,7 @@ function withAcknowledgement(
   return messages;
 }
 
-/** Asynchronous: what needs durability goes with the write, as its answers. */
+/** Returns the messages for asynchronous writes. Messages that need durability are attached to the write as responses. */
 function withStorageMessages(node: RaftNode, outbox: Outbox | null, work: Work): readonly Message[] {
   const messages = outbox?.messages ?? [];
   const { entries, snapshot, committedEntries, hardState } = work;
@@ -186,8 +186,9 @@ function storageAppend(node: RaftNode, answers: Message[], { entries, snapshot, 
 }
 
 /**
- * Attests to the last unstable entry, not to the last of this write: an answer of an older term is not believed, so
- * each later one must do for it. Source: etcd-io/raft rawnode.go, newStorageAppendRespMsg.
+ * Returns the response to a write. It covers the last unstable entry, not only this write, because responses from
+ * older terms are ignored and later ones must make up for them. Source: etcd-io/raft rawnode.go,
+ * newStorageAppendRespMsg.
  */
 function storageAppendAnswer(node: RaftNode, snapshot: Snapshot | null): Message {
   const { log } = node;

@@ -4,7 +4,7 @@ import type { RaftNode } from './node';
 import { send } from './send';
 import { StepResult } from './step-result';
 
-/** A follower gets entries (paper 5.3). Source: etcd-io/raft raft.go, handleAppendEntries. */
+/** Handles an append on a follower (paper 5.3). Source: etcd-io/raft raft.go, handleAppendEntries. */
 export function receiveAppend(node: RaftNode, message: Message): StepResult {
   const { log } = node;
   const { from, index } = message;
@@ -32,7 +32,7 @@ export function acknowledge(node: RaftNode, to: number, index: number): void {
   send(node, answer);
 }
 
-/** Says where the logs may agree: the leader then skips whole terms instead of going back entry by entry. */
+/** Rejects an append with a hint of where the logs may agree, so that the leader can skip whole terms. */
 function refuseAppend(node: RaftNode, { from, index, logTerm }: Message): void {
   const { id, log } = node;
   const localTerm = log.termOrZero(index);
@@ -46,7 +46,7 @@ function refuseAppend(node: RaftNode, { from, index, logTerm }: Message): void {
   send(node, answer);
 }
 
-/** A follower hears of its leader. A commit index beyond its log is none that a leader sends. */
+/** Handles a heartbeat on a follower. A commit index beyond the follower's log makes the message malformed. */
 export function receiveHeartbeat(node: RaftNode, message: Message): StepResult {
   if (!node.log.commitTo(message.commit)) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
@@ -62,7 +62,7 @@ export function receiveHeartbeat(node: RaftNode, message: Message): StepResult {
   return StepResult.Ok;
 }
 
-/** Repeats the wish for a snapshot. Source: tikv/raft-rs raft.rs, send_request_snapshot. */
+/** Sends, or repeats, the request for a snapshot. Source: tikv/raft-rs raft.rs, send_request_snapshot. */
 export function askForSnapshot(node: RaftNode): void {
   const { log } = node;
   const answer = newMessage(MessageType.AppResp, node.lead);

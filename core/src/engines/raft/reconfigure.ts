@@ -9,8 +9,8 @@ import { broadcastAppend, broadcastEntries } from './replicate';
 import { becomeFollower } from './roles/become';
 
 /**
- * The application has applied a committed membership change: it takes effect now. Gives the membership, or why the
- * change cannot be made, and then nothing has changed. Source: etcd-io/raft raft.go, applyConfChange.
+ * Puts a committed membership change into effect, when the application applies it. Returns the new configuration, or
+ * the reason why the change is invalid and was ignored. Source: etcd-io/raft raft.go, applyConfChange.
  */
 export function applyConfChange(node: RaftNode, change: ConfChange): Configuration | ChangeRefusal {
   const next = changed(node.configuration, change);
@@ -19,7 +19,7 @@ export function applyConfChange(node: RaftNode, change: ConfChange): Configurati
   return next.configuration;
 }
 
-/** Source: etcd-io/raft raft.go, switchToConfig. */
+/** Switches a node to a configuration, and updates a leader's progress. Source: etcd-io/raft raft.go, switchToConfig. */
 export function switchTo(node: RaftNode, configuration: Configuration, fresh: ReadonlySet<number>): void {
   const { id, leadership, settings } = node;
   node.configuration = configuration;

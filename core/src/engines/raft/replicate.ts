@@ -5,9 +5,9 @@ import { outboxOf, send } from './send';
 import { type Progress, ProgressState } from './tracker/progress';
 
 /**
- * Sends a member what comes next, if anything: entries from `next` on with the commit index, or a snapshot where those
- * are gone. Without entries only where `evenEmpty`, to carry the commit index or to probe. True where a message went
- * out. Source: etcd-io/raft raft.go, maybeSendAppend.
+ * Sends a member the entries from `next` on with the commit index, or a snapshot if they are compacted. Sends an
+ * append without entries only if `evenEmpty` is set, to carry the commit index or to probe. Returns true if it sent a
+ * message. Source: etcd-io/raft raft.go, maybeSendAppend.
  */
 export function sendAppend(
   node: RaftNode,
@@ -21,7 +21,7 @@ export function sendAppend(
   const { next } = progress;
   const previousTerm = log.termAt(next - 1);
   if (previousTerm < 0) return sendSnapshot(node, leadership, progress);
-  // A full window lets an empty append through, or else a loss of all that is under way would never be noticed.
+  // An empty append passes a full window. Otherwise the loss of all messages in flight would never be noticed.
   const open = progress.state !== ProgressState.Replicate || !progress.isWindowFull(settings);
   const entries = open ? log.entriesFrom(next, settings.maxBytesPerMessage) : noEntries;
   if (entries === null) return sendSnapshot(node, leadership, progress);
@@ -54,7 +54,7 @@ function sendEntries(
   return message;
 }
 
-/** Adds entries to an append to the same member that has not left yet. Source: tikv/raft-rs raft.rs, try_batching. */
+/** Adds entries to an unsent append to the same member, if possible. Source: tikv/raft-rs raft.rs, try_batching. */
 function joinUnsent(node: RaftNode, to: number, next: number, entries: readonly Entry[]): boolean {
   const unsent = node.outbox?.unsentTo(to);
   if (unsent === undefined) return false;
@@ -66,7 +66,7 @@ function joinUnsent(node: RaftNode, to: number, next: number, entries: readonly 
   return true;
 }
 
-/** Source: etcd-io/raft raft.go, maybeSendSnapshot; paper 7. */
+/** Sends a snapshot to an active member, if one is ready. Source: etcd-io/raft raft.go, maybeSendSnapshot; paper 7. */
 function sendSnapshot(node: RaftNode, { snapshotWishes }: Leadership, progress: Progress): boolean {
   const { id, log, settings } = node;
   if (!progress.recentActive) {
@@ -90,21 +90,21 @@ function sendSnapshot(node: RaftNode, { snapshotWishes }: Leadership, progress: 
   return true;
 }
 
-/** Everybody else gets what comes next, or at least the commit index. */
+/** Sends every other member its next entries, or at least the commit index. */
 export function broadcastAppend(node: RaftNode, leadership: Leadership): void {
   for (const progress of leadership.progress) {
     if (progress.id !== node.id) sendAppend(node, leadership, progress, true);
   }
 }
 
-/** Everybody else who lacks entries gets some. */
+/** Sends entries to every other member that lacks some. */
 export function broadcastEntries(node: RaftNode, leadership: Leadership): void {
   for (const progress of leadership.progress) {
     if (progress.id !== node.id) sendAppend(node, leadership, progress, false);
   }
 }
 
-/** Confirms the leader to everybody else, with the newest waiting read. Source: etcd-io/raft raft.go, bcastHeartbeat. */
+/** Sends all other members a heartbeat with the newest pending read. Source: etcd-io/raft raft.go, bcastHeartbeat. */
 export function broadcastHeartbeat(node: RaftNode, leadership: Leadership, context?: string): void {
   const carried = context ?? leadership.reads?.newest ?? null;
   for (const progress of leadership.progress) {

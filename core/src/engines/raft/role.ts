@@ -1,4 +1,4 @@
-/** What a node is at the moment. Numbers, in the reference's order. */
+/** The current role of a node. The numbers are in the order of etcd-io/raft. */
 export enum Role {
   Follower,
   Candidate,

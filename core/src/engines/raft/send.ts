@@ -1,15 +1,15 @@
 import { type Message, MessageType, none } from './message';
 import { Outbox, type RaftNode } from './node';
 
-/** What is to leave with the next ready. */
+/** Returns the node's outbox for the next `Ready`, and creates it if needed. */
 export function outboxOf(node: RaftNode): Outbox {
   if (node.outbox === null) node.outbox = new Outbox();
   return node.outbox;
 }
 
 /**
- * Queues a message in the node's name and term. What promises something (a vote, a stored entry) waits until that is
- * durable, refusals too. Source: etcd-io/raft raft.go, send; thesis 3.8.
+ * Queues a message with the node's id and term. Responses to votes and appends, including refusals, wait until the
+ * node's state is durable. Source: etcd-io/raft raft.go, send; thesis 3.8.
  */
 export function send(node: RaftNode, message: Message): void {
   if (message.from === none) message.from = node.id;

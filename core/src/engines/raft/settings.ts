@@ -1,51 +1,51 @@
 import type { Observer } from './events';
 
-/** Everything that groups share: one object serves any number of nodes. Sizes in bytes, times in ticks. */
+/** The settings of Raft nodes. Any number of nodes can share one object. Sizes are in bytes, and times in ticks. */
 export interface Settings {
-  /** Without a word from the leader for this long, its lease is over; also the period of the leader's quorum check. */
+  /** The time without a message after which the leader's lease ends. It is also the interval of the quorum check. */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
-  /** A follower campaigns after a time drawn from this one up to below the next. */
+  /** A follower campaigns after a random time in `[minElectionTicks, maxElectionTicks)`. */
   readonly minElectionTicks: number;
   readonly maxElectionTicks: number;
-  /** A whole number from 0 to below `bound`, from a seeded stream: the only chance in Raft. */
+  /** Returns an integer in `[0, bound)` from a seeded stream. It is the only source of randomness in Raft. */
   readonly random: (bound: number) => number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** Reads are served by the leader's lease, without asking a quorum; needs `checkQuorum`. */
+  /** True if the leader serves reads under its lease, without asking a quorum. Requires `checkQuorum`. */
   readonly leaseReads: boolean;
-  /** Appends and applies are acknowledged by messages of the storage threads, not by `advance`. */
+  /** True if messages from the storage threads, instead of `advance`, acknowledge appends and applies. */
   readonly asyncStorageWrites: boolean;
-  /** At most this much in an append, but always one entry. */
+  /** The size limit of an append. An append may always hold one entry. */
   readonly maxBytesPerMessage: number;
-  /** At most this much handed out and not yet acknowledged as applied. */
+  /** The size limit of the entries that are handed out but not yet acknowledged as applied. */
   readonly maxApplyingBytes: number;
-  /** Proposals beyond this much of uncommitted payload are dropped. */
+  /** The size limit of uncommitted payloads. Proposals beyond it are dropped. */
   readonly maxUncommittedBytes: number;
   readonly maxInflightMessages: number;
-  /** 0 = no limit. */
+  /** 0 means no limit. */
   readonly maxInflightBytes: number;
   readonly forwardProposals: boolean;
   readonly validateConfChanges: boolean;
   readonly stepDownOnRemoval: boolean;
-  /** raft-rs: a commit is not broadcast by itself, followers learn of it with the next append or heartbeat. */
+  /** raft-rs: true if followers learn of a commit only from the next append or heartbeat. */
   readonly skipCommitBroadcast: boolean;
-  /** raft-rs: entries join an append that has not been sent yet, whatever its size. */
+  /** raft-rs: true if new entries are added to an unsent append, regardless of its size. */
   readonly batchAppend: boolean;
-  /** raft-rs: votes and their refusals carry the commit index, and the other side catches up with it. */
+  /** raft-rs: true if vote requests and refusals carry the commit index, which the receiver adopts. */
   readonly commitByVote: boolean;
-  /** raft-rs: a read before the first commit of the term is refused instead of kept. */
+  /** raft-rs: true if a read before the first commit of the term is refused instead of queued. */
   readonly rejectEarlyReads: boolean;
-  /** raft-rs: with equal logs, a candidate of lower priority gets no vote. */
+  /** raft-rs: if the logs are equal, a node refuses its vote to a candidate with a lower priority. */
   readonly priority: number;
-  /** raft-rs: entries that a leader may apply ahead of its own disk, where storage writes are asynchronous. */
+  /** raft-rs: how many entries a leader may apply before they are on its own disk, if storage writes are asynchronous. */
   readonly maxApplyUnpersisted: number;
   readonly observer: Observer | undefined;
 }
 
 const unlimited = Number.POSITIVE_INFINITY;
 
-/** etcd-io/raft with its defaults and the ticks of its tests. Draws the shortest time: whoever runs a group gives a stream. */
+/** The defaults of etcd-io/raft, with the ticks of its tests. `random` returns 0, so replace it to run a group. */
 export const etcdSettings: Settings = {
   electionTicks: 10,
   heartbeatTicks: 1,
@@ -76,7 +76,7 @@ export const etcdSettings: Settings = {
 const mib = 1024 ** 2;
 
 /**
- * raft-rs as TiKV sets it up; a tick is `raft-base-tick-interval`, 1 s. Source: tikv/tikv
+ * The settings of raft-rs in TiKV. A tick is `raft-base-tick-interval`, 1 s. Source: tikv/tikv
  * components/raftstore/src/store/config.rs and peer.rs, defaults of master in August 2026.
  */
 export const tikvSettings: Settings = {

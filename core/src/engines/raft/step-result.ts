@@ -1,9 +1,12 @@
-/** What came of a message or a command. Nothing is thrown, and what is refused has changed nothing. */
+/** The result of a message or a command. Errors are not thrown, and a refused message changes nothing. */
 export enum StepResult {
   Ok,
-  /** The proposal will not be in the log: no leader, a transfer, too much uncommitted, or forwarding is off. */
+  /**
+   * The proposal was not appended: there is no leader, a transfer is running, too much is uncommitted, or forwarding
+   * is off.
+   */
   ProposalDropped,
-  /** An answer from somebody who is not a member. */
+  /** A response from a node that is not a member. */
   PeerNotFound,
   /** A local message that came from another node. */
   LocalMessage,

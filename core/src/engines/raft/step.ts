@@ -21,8 +21,8 @@ import { StepResult } from './step-result';
 import { isWellFormed } from './wellformed';
 
 /**
- * One message in. What comes of it is in the next ready. Nothing is thrown, whatever the message holds.
- * Source: etcd-io/raft rawnode.go, Step.
+ * Handles one incoming message, whose output appears in the next `Ready`. Never throws, whatever the message
+ * contains. Source: etcd-io/raft rawnode.go, Step.
  */
 export function step(node: RaftNode, message: Message): StepResult {
   const { type, from } = message;
@@ -38,7 +38,7 @@ function isMember({ configuration }: RaftNode, id: number): boolean {
   return false;
 }
 
-/** The same for what a node tells itself: without the check of the sender. */
+/** Handles a message without checking its sender, as for the messages that a node sends to itself. */
 export function stepChecked(node: RaftNode, message: Message): StepResult {
   if (!isWellFormed(node, message)) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
@@ -60,7 +60,7 @@ export function stepChecked(node: RaftNode, message: Message): StepResult {
   return node.role === Role.Follower ? stepFollower(node, message) : stepCandidate(node, message);
 }
 
-/** A later term makes a follower; false where a vote is not even considered, because a leader holds its lease. */
+/** Makes the node a follower in a message's later term. Returns false if a vote request is ignored because of the lease. */
 function enterTerm(node: RaftNode, message: Message): boolean {
   const { type, from, term } = message;
   const isVote = type === MessageType.Vote || type === MessageType.PreVote;
@@ -68,7 +68,7 @@ function enterTerm(node: RaftNode, message: Message): boolean {
     ignoreVote(node, message);
     return false;
   }
-  // A pre-vote changes nobody's term, and neither does its grant: the term is the one that the candidate would enter.
+  // Neither a pre-vote nor its grant changes a term: they carry the term that the candidate would enter.
   if (type === MessageType.PreVote || (type === MessageType.PreVoteResp && !message.reject)) return true;
   node.settings.observer?.({ id: node.id, kind: 'higher-term', term: node.term, message });
   const fromLeader = type === MessageType.App || type === MessageType.Heartbeat || type === MessageType.Snap;
@@ -76,7 +76,7 @@ function enterTerm(node: RaftNode, message: Message): boolean {
   return true;
 }
 
-/** Was the leader heard of within the shortest election timeout? Thesis 4.2.3. */
+/** Returns true if the node heard from its leader within the minimum election timeout (thesis 4.2.3). */
 function inLease({ settings, lead, electionElapsed }: RaftNode): boolean {
   return settings.checkQuorum && lead !== none && electionElapsed < settings.electionTicks;
 }
@@ -89,8 +89,8 @@ function ignoreVote(node: RaftNode, message: Message): void {
 }
 
 /**
- * A message of an older term. Where votes can be ignored, a leader that fell behind learns of the term by an answer; a
- * pre-candidate by a refusal. Source: etcd-io/raft raft.go, Step.
+ * Handles a message from an older term. If votes can be ignored, a stale leader gets a response that shows it the new
+ * term. A stale pre-candidate gets a refusal. Source: etcd-io/raft raft.go, Step.
  */
 function stepOld(node: RaftNode, message: Message): StepResult {
   const { checkQuorum, preVote, observer } = node.settings;

@@ -4,7 +4,7 @@ import { broadcastHeartbeat } from './replicate';
 import { startCampaign } from './roles/election';
 import { checkQuorum } from './roles/leader';
 
-/** One tick of the clock. Source: etcd-io/raft raft.go, tickElection and tickHeartbeat. */
+/** Advances a node's clock by one tick. Source: etcd-io/raft raft.go, tickElection and tickHeartbeat. */
 export function tick(node: RaftNode): void {
   node.electionElapsed++;
   if (node.leadership !== null) {
@@ -15,7 +15,7 @@ export function tick(node: RaftNode): void {
   }
 }
 
-/** Campaigns at once, by pre-vote where that is on. */
+/** Starts a campaign at once, with a pre-vote if that is enabled. */
 export function campaign(node: RaftNode): void {
   startCampaign(node, node.settings.preVote ? 'pre-vote' : 'vote');
 }
@@ -26,7 +26,7 @@ function tickLeader(node: RaftNode, leadership: Leadership): void {
   if (node.electionElapsed >= electionTicks) {
     node.electionElapsed = 0;
     if (node.settings.checkQuorum) checkQuorum(node, leadership);
-    // A transfer that takes longer than an election has failed: the leader goes on.
+    // A transfer that takes longer than an election timeout has failed, so the leader continues.
     leadership.transferee = none;
   }
   if (node.leadership === null || leadership.heartbeatElapsed < heartbeatTicks) return;

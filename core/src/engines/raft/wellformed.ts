@@ -2,8 +2,8 @@ import { type Message, MessageType, none } from './message';
 import type { RaftNode } from './node';
 
 /**
- * Could a correct node have sent this? A message that is damaged, or meant for somebody else, must not reach the
- * handlers: they trust what the protocol guarantees.
+ * Returns true if a correct node could have sent this message to this node. Damaged or misdirected messages must not
+ * reach the handlers, which rely on the guarantees of the protocol.
  */
 export function isWellFormed(node: RaftNode, message: Message): boolean {
   const { type, to, term, logTerm, index, commit, rejectHint } = message;
@@ -37,7 +37,7 @@ export function isWellFormed(node: RaftNode, message: Message): boolean {
   }
 }
 
-/** What a node never says to itself, and always in a term. */
+/** Returns true if a message comes from another node and has a term. */
 function isFromPeer({ id }: RaftNode, { from, term }: Message): boolean {
   return from > 0 && from !== id && term > 0;
 }
@@ -46,7 +46,7 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }
 
-/** Indexes go up by one from the entry before, and terms never go down. */
+/** Returns true if the entries' indexes are consecutive after the message's index, and their terms never decrease. */
 function appendsInOrder({ index, entries }: Message): boolean {
   let before = 0;
   let expected = index + 1;

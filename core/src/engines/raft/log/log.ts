@@ -5,14 +5,15 @@ import type { Snapshot } from './snapshot';
 import { compacted, type Storage, unavailable } from './storage';
 import { Unstable } from './unstable';
 
-/** In place of the last new index: the entry before does not match. */
+/** A result of `maybeAppend`: the entry before the new ones does not match. */
 export const noMatch = -1;
-/** In place of the last new index: a committed entry would have to go. Nothing was changed. */
+/** A result of `maybeAppend`: the append would overwrite a committed entry, so the log was not changed. */
 export const overCommitted = -2;
 
 /**
- * A log: what storage holds, then the unstable end. One object with the latter, since a hundred thousand groups are
- * held at once. Invariant: applied ≤ applying ≤ committed ≤ last index. Source: etcd-io/raft log.go.
+ * A Raft log: the entries in storage, followed by the unstable ones. It extends `Unstable` to save an object, since a
+ * hundred thousand groups may exist at once. Invariant: applied ≤ applying ≤ committed ≤ last index. Source:
+ * etcd-io/raft log.go.
  */
 export class RaftLog extends Unstable {
   /** The greatest index that a quorum is known to hold. */
@@ -21,9 +22,9 @@ export class RaftLog extends Unstable {
   applying: number;
   /** The greatest index that is known to be applied. */
   applied: number;
-  /** Bytes on the wire of the entries between the two. */
+  /** The encoded size of the entries between `applied` and `applying`. */
   applyingBytes = 0;
-  /** Nothing more is handed out until something is acknowledged. */
+  /** True if no more entries are handed out until the application acknowledges some. */
   applyingPaused = false;
 
   constructor(
@@ -50,7 +51,7 @@ export class RaftLog extends Unstable {
     return this.termAt(this.lastIndex);
   }
 
-  /** The term at an index; `compacted` or `unavailable` where it is not known. */
+  /** Returns the term at an index, or `compacted` or `unavailable` if it is not known. */
   termAt(index: number): number {
     const term = this.unstableTerm(index);
     if (term !== undefined) return term;
@@ -58,7 +59,7 @@ export class RaftLog extends Unstable {
     return index > this.lastIndex ? unavailable : this.storage.term(index);
   }
 
-  /** The term at an index, 0 where it is not known. */
+  /** Returns the term at an index, or 0 if it is not known. */
   termOrZero(index: number): number {
     return Math.max(0, this.termAt(index));
   }
@@ -67,20 +68,20 @@ export class RaftLog extends Unstable {
     return this.termAt(index) === term;
   }
 
-  /** Is a log that ends so at least as new as this one? Paper 5.4.1. */
+  /** Returns true if a log with this last entry is at least as up to date as this log (paper 5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     const own = this.lastTerm;
     return lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex);
   }
 
-  /** Appends a leader's or the node's own entries, which begin after the committed ones. */
+  /** Appends entries, which must begin after the committed ones. */
   append(entries: readonly Entry[]): void {
     this.truncateAndAppend(entries);
   }
 
   /**
-   * A leader's entries after (index, term), and its commit index. Gives the last new index, `noMatch` or
-   * `overCommitted`. Source: etcd-io/raft log.go, maybeAppend; paper 5.3.
+   * Appends a leader's entries that follow (index, term), and adopts its commit index. Returns the last new index,
+   * `noMatch` or `overCommitted`. Source: etcd-io/raft log.go, maybeAppend; paper 5.3.
    */
   maybeAppend(index: number, term: number, committed: number, entries: readonly Entry[]): number {
     if (!this.matches(index, term)) return noMatch;
@@ -95,7 +96,7 @@ export class RaftLog extends Unstable {
     return last;
   }
 
-  /** The first entry that is new or differs from the log's; 0 where the log has them all. */
+  /** Returns the index of the first entry that is new or conflicts with the log, or 0 if the log has all of them. */
   findConflict(entries: readonly Entry[]): number {
     const { lastIndex } = this;
     for (const { index, term } of entries) {
@@ -111,15 +112,15 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * The greatest index up to `index` where the log can agree with one that has `term` at `index`: its term is at most
-   * that, or not known. Source: etcd-io/raft log.go, findConflictByTerm.
+   * Returns the greatest index up to `index` whose term is at most `term` or unknown. That is the last point at which
+   * this log can match a log with `term` at `index`. Source: etcd-io/raft log.go, findConflictByTerm.
    */
   findConflictByTerm(index: number, term: number): number {
     for (let at = index; at > 0; at--) if (this.termAt(at) <= term) return at;
     return 0;
   }
 
-  /** Never goes back; false, and nothing done, where the log does not reach so far. */
+  /** Advances the commit index, and never lowers it. Returns false without a change if `index` is beyond the log. */
   commitTo(index: number): boolean {
     if (index <= this.committed) return true;
     if (index > this.lastIndex) return false;
@@ -127,14 +128,17 @@ export class RaftLog extends Unstable {
     return true;
   }
 
-  /** Commits up to an entry, if it is of this term. Paper 5.4.2: entries of older terms are never counted. */
+  /**
+   * Commits up to `index` if that entry has this term. Entries of older terms are not committed by counting (paper
+   * 5.4.2).
+   */
   maybeCommit(index: number, term: number): boolean {
     if (index <= this.committed || term === 0 || this.termAt(index) !== term) return false;
     this.committed = index;
     return true;
   }
 
-  /** May entries from `from` to before `to` be read? */
+  /** Checks whether the entries in `[from, to)` can be read. */
   checkBounds(from: number, to: number): 'ok' | 'compacted' | 'out-of-bounds' {
     if (from > to) return 'out-of-bounds';
     if (from < this.firstIndex) return 'compacted';
@@ -142,8 +146,8 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * Entries from `from` to before `to`, which the log has: as many as fit into `maxBytes` on the wire, at least one;
-   * null where the first is compacted.
+   * Returns the entries in `[from, to)` that fit in `maxBytes` when encoded, but at least one. Returns null if the
+   * first is compacted, and throws if the range is beyond the log.
    */
   slice(from: number, to: number, maxBytes: number): readonly Entry[] | null {
     const bounds = this.checkBounds(from, to);
@@ -158,23 +162,23 @@ export class RaftLog extends Unstable {
     return cut(both, 0, both.length, maxBytes);
   }
 
-  /** Entries from `from` to the end of the log. */
+  /** Returns the entries from `from` to the end of the log, limited as in `slice`. */
   entriesFrom(from: number, maxBytes: number): readonly Entry[] | null {
     const { lastIndex } = this;
     return from > lastIndex ? noEntries : this.slice(from, lastIndex + 1, maxBytes);
   }
 
-  /** The snapshot that is being installed, or storage's. */
+  /** Returns the snapshot that is being installed, or else the one in storage. */
   newestSnapshot(): Snapshot | null {
     return this.snapshot ?? this.storage.snapshot();
   }
 
-  /** Is a snapshot waiting to be installed? */
+  /** True if a snapshot is waiting to be installed. */
   get hasSnapshot(): boolean {
     return this.arriving !== null;
   }
 
-  /** Takes a snapshot in place of everything. */
+  /** Replaces the whole log with a snapshot. */
   restore(snapshot: Snapshot): void {
     const { id } = this;
     const { index, term } = snapshot;
@@ -183,24 +187,24 @@ export class RaftLog extends Unstable {
     this.restartFrom(snapshot);
   }
 
-  /** The last committed index that may be applied: `ahead` entries at most that are not durable here. */
+  /** Returns the last committed index that may be applied, allowing at most `ahead` entries that are not durable here. */
   maxAppliable(ahead: number): number {
     return Math.min(this.committed, this.offset - 1 + ahead);
   }
 
-  /** Is there something to apply? Not beside a snapshot, which comes first. */
+  /** Returns true if there are entries to apply. Returns false while a snapshot is pending, because that comes first. */
   hasNextCommitted(ahead: number): boolean {
     return !this.applyingPaused && this.arriving === null && this.applying < this.maxAppliable(ahead);
   }
 
-  /** What to apply next, within the limit of bytes. */
+  /** Returns the next entries to apply, within the byte limit. */
   nextCommitted(ahead: number): readonly Entry[] {
     if (!this.hasNextCommitted(ahead)) return noEntries;
     const limit = this.settings.maxApplyingBytes - this.applyingBytes;
     return this.slice(this.applying + 1, this.maxAppliable(ahead) + 1, limit) ?? noEntries;
   }
 
-  /** Entries up to `index` have been handed out; a batch that was cut short waits for its acknowledgement. */
+  /** Records that entries up to `index` were handed out. After a truncated batch, pauses until it is acknowledged. */
   acceptApplying(index: number, bytes: number, ahead: number): void {
     this.applying = index;
     this.applyingBytes += bytes;
@@ -208,7 +212,7 @@ export class RaftLog extends Unstable {
       this.applyingBytes >= this.settings.maxApplyingBytes || index < this.maxAppliable(ahead);
   }
 
-  /** Entries up to `index` are applied; false, and nothing done, outside of what is committed. */
+  /** Records that entries up to `index` are applied. Returns false without a change unless applied ≤ `index` ≤ committed. */
   appliedTo(index: number, bytes: number): boolean {
     if (index > this.committed || index < this.applied) return false;
     this.applied = index;
@@ -218,7 +222,7 @@ export class RaftLog extends Unstable {
     return true;
   }
 
-  /** Is there a membership change among the entries after `from` up to `to`, which are committed? */
+  /** Returns true if the committed entries in `(from, to]` include a membership change. */
   hasConfChange(from: number, to: number): boolean {
     const first = Math.max(from + 1, this.firstIndex);
     if (first > to) return false;
@@ -239,7 +243,7 @@ export class RaftLog extends Unstable {
   }
 }
 
-/** A copy of as many as fit; mostly it is one. */
+/** Returns a copy of the entries in `[from, to)` that fit in `maxBytes`, with a fast path for a single entry. */
 function cut(entries: readonly Entry[], from: number, to: number, maxBytes: number): readonly Entry[] {
   const count = countWithin(entries, from, to, maxBytes);
   const only = count === 1 ? entries[from] : undefined;

@@ -3,9 +3,9 @@ import { countWithin, type Entry, noEntries } from './entry';
 import type { Snapshot } from './snapshot';
 import { compacted, type HardState, type Storage, unavailable } from './storage';
 
-/** A node's storage in memory, as small as a node. Source: etcd-io/raft storage.go, MemoryStorage. */
+/** An in-memory storage for a node, with a small footprint. Source: etcd-io/raft storage.go, MemoryStorage. */
 export class MemoryStorage implements Storage {
-  /** The entry before the first that is held: compacted, but its term is known. */
+  /** The index and term of the last compacted entry, just before the first held one. */
   private baseIndex = 0;
   private baseTerm = 0;
   private held: Entry[] | null = null;
@@ -14,7 +14,7 @@ export class MemoryStorage implements Storage {
   private savedVote = 0;
   private savedCommit = 0;
 
-  /** Empty, or with the members that a group starts with. */
+  /** `confState` has the initial members of the group. It is empty by default. */
   constructor(public confState: ConfState = emptyConfiguration) {}
 
   get hardState(): HardState {
@@ -52,7 +52,7 @@ export class MemoryStorage implements Storage {
     return this.latest;
   }
 
-  /** Appends entries, over those that stand at the same indexes and after. What is compacted is skipped. */
+  /** Appends entries, replacing those at the same and later indexes. Skips entries that are already compacted. */
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     if (this.held === null) this.held = [];
@@ -66,7 +66,7 @@ export class MemoryStorage implements Storage {
     }
   }
 
-  /** Replaces everything by a snapshot; false, and nothing done, where it is older than what is there. */
+  /** Replaces the log with a snapshot. Returns false without a change unless it is newer than the stored snapshot. */
   applySnapshot(snapshot: Snapshot): boolean {
     if (this.latest !== null && snapshot.index <= this.latest.index) return false;
     this.latest = snapshot;
@@ -77,12 +77,12 @@ export class MemoryStorage implements Storage {
     return true;
   }
 
-  /** Remembers the state machine as of an applied index, to be sent to followers that fell behind. */
+  /** Stores a snapshot of the state machine, to be sent to followers that have fallen behind. */
   saveSnapshot(snapshot: Snapshot): void {
     this.latest = snapshot;
   }
 
-  /** Drops the entries up to `index`; false where they are not there or were dropped before. */
+  /** Drops the entries up to `index`. Returns false if that index is beyond the log or already compacted. */
   compact(index: number): boolean {
     if (index <= this.baseIndex || index > this.lastIndex) return false;
     this.baseTerm = this.term(index);

@@ -1,11 +1,11 @@
 import type { ConfState } from '../membership/configuration';
 
-/** A state machine at `index`: all that a follower needs whose leader has no longer the entries before. */
+/** The state machine at `index`. A follower needs it if the leader has compacted the entries that it lacks. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
   /** The membership as of `index`. */
   readonly confState: ConfState;
-  /** The state machine's own; Raft does not look into it. */
+  /** The state machine's data, which is opaque to Raft. */
   readonly data: unknown;
 }

@@ -2,28 +2,28 @@ import type { Settings } from '../settings';
 import { type Entry, noEntries } from './entry';
 import type { Snapshot } from './snapshot';
 
-/** A snapshot that takes the place of everything before, on its way to the disk. */
+/** A received snapshot that replaces the log and is not durable yet. */
 export interface Arriving {
   readonly snapshot: Snapshot;
-  /** Has it been handed out to be written? */
+  /** True if the snapshot has been handed out to be written. */
   readonly inProgress: boolean;
 }
 
 /**
- * The end of a log that is not known to be durable: entries from `offset` on, perhaps after a snapshot. It is handed out
- * to be written, and kept until the write is acknowledged. `offset` may lie below the end of storage: then the next
- * write truncates it. Source: etcd-io/raft log_unstable.go.
+ * The end of a log that is not known to be durable: the entries from `offset` on, possibly after a snapshot. They are
+ * handed out to be written, and kept until the write is acknowledged. If `offset` is below the end of storage, the
+ * next write truncates storage. Source: etcd-io/raft log_unstable.go.
  */
 export class Unstable {
   arriving: Arriving | null = null;
-  /** Entry `offset + i` at place i. Owned: a list that is handed out is a copy. */
+  /** The unstable entries; `tail[i]` has the index `offset + i`. This class mutates the array, and hands out copies. */
   protected tail: Entry[] | null = null;
   /** Entries below this index are being written. */
   offsetInProgress: number;
 
   constructor(
     readonly id: number,
-    /** Replaced as a whole, for a node that gets another priority. */
+    /** Mutable so that a node can change its priority, by replacing the whole object. */
     public settings: Settings,
     public offset: number,
   ) {
@@ -46,17 +46,17 @@ export class Unstable {
     return this.tail !== null && this.offset + this.tail.length > this.offsetInProgress;
   }
 
-  /** The first index after the snapshot, or undefined where there is none. */
+  /** The first index after the snapshot, or undefined if there is no snapshot. */
   get unstableFirstIndex(): number | undefined {
     return this.arriving === null ? undefined : this.arriving.snapshot.index + 1;
   }
 
-  /** The last index, if entries or a snapshot tell it. */
+  /** The index of the last unstable entry or else of the snapshot. Undefined if there is neither. */
   get unstableLastIndex(): number | undefined {
     return this.tail === null ? this.snapshot?.index : this.offset + this.tail.length - 1;
   }
 
-  /** The term at an index, if entries or the snapshot tell it. */
+  /** Returns the term at an index, or undefined if neither the unstable entries nor the snapshot have that index. */
   unstableTerm(index: number): number | undefined {
     if (index < this.offset) {
       const { snapshot } = this;
@@ -65,25 +65,25 @@ export class Unstable {
     return this.tail === null ? undefined : this.tail[index - this.offset]?.term;
   }
 
-  /** Entries that nobody is writing yet. */
+  /** Returns the entries that have not been handed out to be written. */
   nextUnstableEntries(): readonly Entry[] {
     return this.hasNextUnstableEntries && this.tail !== null
       ? this.tail.slice(this.offsetInProgress - this.offset)
       : noEntries;
   }
 
-  /** The snapshot, if nobody is writing it yet. */
+  /** The snapshot, if it has not been handed out to be written. */
   get nextSnapshot(): Snapshot | null {
     return this.arriving === null || this.arriving.inProgress ? null : this.arriving.snapshot;
   }
 
-  /** All that there is has been handed out to be written. */
+  /** Marks all entries and the snapshot as handed out to be written. */
   acceptUnstable(): void {
     if (this.tail !== null) this.offsetInProgress = this.offset + this.tail.length;
     if (this.arriving !== null) this.arriving = { snapshot: this.arriving.snapshot, inProgress: true };
   }
 
-  /** Entries up to this one are durable, unless the log has meanwhile another one there. */
+  /** Marks the entries up to (index, term) as durable, unless that entry has been replaced in the meantime. */
   stableTo(index: number, term: number): void {
     const { id } = this;
     const unstableTerm = this.unstableTerm(index);
@@ -102,7 +102,7 @@ export class Unstable {
     if (this.snapshot?.index === index) this.arriving = null;
   }
 
-  /** Starts anew from a snapshot. */
+  /** Discards the unstable entries and restarts from a snapshot. */
   protected restartFrom(snapshot: Snapshot): void {
     this.offset = snapshot.index + 1;
     this.offsetInProgress = this.offset;
@@ -110,7 +110,7 @@ export class Unstable {
     this.arriving = { snapshot, inProgress: false };
   }
 
-  /** Appends entries, over those that stand at the same indexes and after. */
+  /** Appends entries, replacing those at the same and later indexes. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = entries[0]?.index;
     if (from === undefined) return;

@@ -1,7 +1,7 @@
 import { ChangeType, type ConfChange, isLeaveJoint, jointEntry, type SingleChange } from './conf-change';
 import { Configuration, type ConfState, configurationOf, sameConfState } from './configuration';
 
-/** Why a change cannot be made; the configuration stays as it is. */
+/** The reason why a membership change is invalid. The configuration is then unchanged. */
 export type ChangeRefusal =
   | 'not-joint'
   | 'already-joint'
@@ -11,13 +11,13 @@ export type ChangeRefusal =
   | 'no-voter-left'
   | 'unsound-conf-state';
 
-/** The next configuration, and the members whose progress starts anew. */
+/** The next configuration, and the members whose progress is reset. */
 export interface Changed {
   readonly configuration: Configuration;
   readonly fresh: ReadonlySet<number>;
 }
 
-/** The configuration after a committed change. Source: etcd-io/raft raft.go, applyConfChange. */
+/** Returns the configuration after a committed change. Source: etcd-io/raft raft.go, applyConfChange. */
 export function changed(configuration: Configuration, change: ConfChange): Changed | ChangeRefusal {
   if (isLeaveJoint(change)) return leftJoint(configuration);
   const joint = jointEntry(change);
@@ -26,7 +26,7 @@ export function changed(configuration: Configuration, change: ConfChange): Chang
     : enteredJoint(configuration, joint.autoLeave, change.changes);
 }
 
-/** Changes that move at most one voter: old and new majorities overlap (thesis 4.1). */
+/** Applies changes that add or remove at most one voter, so that the old and new majorities overlap (thesis 4.1). */
 export function changedSimply(
   configuration: Configuration,
   changes: readonly SingleChange[],
@@ -37,7 +37,10 @@ export function changedSimply(
   return draft.votersMoved(configuration) > 1 ? 'more-than-one-voter' : draft.done(false);
 }
 
-/** Keeps the present voters as outgoing half and applies the changes to the incoming one (thesis 4.3). */
+/**
+ * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming
+ * half (thesis 4.3).
+ */
 export function enteredJoint(
   configuration: Configuration,
   autoLeave: boolean,
@@ -49,14 +52,14 @@ export function enteredJoint(
   return draft.apply(changes) ? draft.done(autoLeave) : 'no-voter-left';
 }
 
-/** The incoming half alone; the learners that waited for it are learners now. */
+/** Leaves a joint configuration: keeps the incoming voters, and turns `learnersNext` into learners. */
 export function leftJoint(configuration: Configuration): Changed | ChangeRefusal {
   if (!configuration.isJoint) return 'not-joint';
   const learners = [...configuration.learners, ...configuration.learnersNext];
   return { configuration: configurationOf(configuration.voters, learners), fresh: new Set() };
 }
 
-/** The configuration of a snapshot or of storage, if it is sound. Source: etcd-io/raft confchange/restore.go. */
+/** Validates and restores the configuration of a snapshot or of storage. Source: etcd-io/raft confchange/restore.go. */
 export function restored(state: ConfState): Configuration | ChangeRefusal {
   if (state instanceof Configuration) return state;
   const add = (type: ChangeType) => (id: number) => ({ type, id });
@@ -70,7 +73,7 @@ export function restored(state: ConfState): Configuration | ChangeRefusal {
   return sameConfState(state, configuration) ? configuration : 'unsound-conf-state';
 }
 
-/** A configuration while it is changed. Source: etcd-io/raft confchange/confchange.go, Changer. */
+/** A mutable configuration to which changes are applied. Source: etcd-io/raft confchange/confchange.go, Changer. */
 class Draft {
   private readonly incoming: Set<number>;
   private readonly outgoing: ReadonlySet<number>;
@@ -87,7 +90,7 @@ class Draft {
     this.members = new Set(configuration.members);
   }
 
-  /** False where no voter is left. */
+  /** Applies the changes. Returns false if no voter is left. */
   apply(changes: readonly SingleChange[]): boolean {
     for (const { type, id } of changes) {
       if (id === 0) continue;
@@ -131,7 +134,7 @@ class Draft {
     this.incoming.add(id);
   }
 
-  /** An outgoing voter cannot be counted as a learner too: it waits until the joint configuration is left. */
+  /** Adds a learner. An outgoing voter cannot also be a learner, so it waits until the joint configuration ends. */
   private addLearner(id: number): void {
     if (this.learners.has(id)) return;
     this.admit(id);

@@ -1,29 +1,29 @@
-/** What one change does to one node. */
+/** The kind of change to one node. */
 export enum ChangeType {
   AddVoter,
   Remove,
-  /** For applications that attach data to a node: the membership stays as it is. */
+  /** Leaves the membership unchanged. Applications use it to attach data to a node. */
   Update,
   AddLearner,
 }
 
 /** How the group gets from one membership to the next. */
 export enum Transition {
-  /** One change in one step, several through a joint configuration that ends by itself. */
+  /** Applies one change directly, and several through a joint configuration that ends automatically. */
   Auto,
-  /** Through a joint configuration that ends by itself. */
+  /** Uses a joint configuration that ends automatically. */
   JointImplicit,
-  /** Through a joint configuration that somebody must end. */
+  /** Uses a joint configuration that the application must end. */
   JointExplicit,
 }
 
 export interface SingleChange {
   readonly type: ChangeType;
-  /** 0: no change, what an application makes of one that it refuses. */
+  /** The node's id. An application sets it to 0 to cancel a change. */
   readonly id: number;
 }
 
-/** A membership change; without changes and with the automatic transition, it leaves the joint configuration. */
+/** A membership change. With no changes and the `Auto` transition, it leaves the joint configuration. */
 export interface ConfChange {
   readonly transition: Transition;
   readonly changes: readonly SingleChange[];
@@ -31,13 +31,13 @@ export interface ConfChange {
 
 export const leaveJoint: ConfChange = { transition: Transition.Auto, changes: [] };
 
-/** Is it the request to leave the joint configuration? Source: etcd-io/raft raftpb/confchange.go, LeaveJoint. */
+/** Returns true for the request to leave a joint configuration. Source: etcd-io/raft raftpb/confchange.go, LeaveJoint. */
 export function isLeaveJoint(change: ConfChange): boolean {
   return change.transition === Transition.Auto && change.changes.length === 0;
 }
 
 /**
- * How the change enters a joint configuration, or undefined where the simple way will do. Source: etcd-io/raft
+ * Returns how the change enters a joint configuration, or undefined if it is a simple change. Source: etcd-io/raft
  * raftpb/confchange.go, EnterJoint.
  */
 export function jointEntry(change: ConfChange): { readonly autoLeave: boolean } | undefined {

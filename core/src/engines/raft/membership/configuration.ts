@@ -1,8 +1,8 @@
-/** Who belongs to a group, as snapshots and storage carry it. Order does not matter. */
+/** The members of a group, as snapshots and storage record them. The lists may be in any order. */
 export interface ConfState {
   readonly voters: readonly number[];
   readonly learners: readonly number[];
-  /** Voters of the configuration that a joint one leaves behind; empty where it is not joint. */
+  /** The voters of the old half of a joint configuration. Empty if the configuration is not joint. */
   readonly votersOutgoing: readonly number[];
   /** Outgoing voters that become learners as soon as the joint configuration is left. */
   readonly learnersNext: readonly number[];
@@ -10,22 +10,22 @@ export interface ConfState {
 }
 
 /**
- * A membership with what follows from it. Nobody mutates one, so the nodes of a group and their snapshots share it, and
- * so can all groups with the same ids. Source: etcd-io/raft tracker/tracker.go, Config; thesis 4.3 for joint ones.
+ * A membership, with lists derived from it. It is immutable, so the nodes of a group and their snapshots share it, as
+ * can all groups with the same ids. Source: etcd-io/raft tracker/tracker.go, Config; thesis 4.3 for joint ones.
  */
 export class Configuration implements ConfState {
-  /** The deciding voters; in a joint configuration, its incoming half. All lists ascend. */
+  /** The voters, or the incoming half of a joint configuration. All lists are in ascending order. */
   readonly voters: readonly number[];
   readonly votersOutgoing: readonly number[];
   readonly learners: readonly number[];
   readonly learnersNext: readonly number[];
   readonly autoLeave: boolean;
-  /** Voters of both halves: who is asked for votes, and who may campaign. */
+  /** The voters of both halves. They are asked for votes, and may campaign. */
   readonly electors: readonly number[];
-  /** Electors and learners: whom a leader replicates to. */
+  /** The electors and learners, to all of which a leader replicates. */
   readonly members: readonly number[];
 
-  /** Lists in any order; doubles are dropped. */
+  /** Accepts lists in any order, and drops duplicates. */
   constructor({ voters, votersOutgoing, learners, learnersNext, autoLeave }: ConfState) {
     this.voters = ascending(voters);
     this.votersOutgoing = ascending(votersOutgoing);
@@ -36,12 +36,12 @@ export class Configuration implements ConfState {
     this.members = union(this.electors, this.learners);
   }
 
-  /** Does it take both halves to decide? */
+  /** True if decisions need a majority of both halves. */
   get isJoint(): boolean {
     return this.votersOutgoing.length > 0;
   }
 
-  /** Does one voter decide alone? */
+  /** True if a single voter decides alone. */
   get isSingleton(): boolean {
     return this.voters.length === 1 && this.votersOutgoing.length === 0;
   }
@@ -57,15 +57,15 @@ function union(one: readonly number[], other: readonly number[]): readonly numbe
   return other.length === 0 ? one : ascending([...one, ...other]);
 }
 
-/** A group of these voters, and perhaps learners. */
+/** Returns a simple configuration of these voters and learners. */
 export function configurationOf(voters: readonly number[], learners: readonly number[] = []): Configuration {
   return new Configuration({ voters, learners, votersOutgoing: [], learnersNext: [], autoLeave: false });
 }
 
-/** A group before its first member. */
+/** The configuration of a group without members. */
 export const emptyConfiguration: Configuration = configurationOf([]);
 
-/** Do both name the same members in the same roles? Order does not count. */
+/** Returns true if both states have the same members in the same roles, in any order. */
 export function sameConfState(one: ConfState, other: ConfState): boolean {
   return (
     one.autoLeave === other.autoLeave &&

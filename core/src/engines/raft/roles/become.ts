@@ -4,14 +4,14 @@ import { none } from '../message';
 import { Leadership, type RaftNode } from '../node';
 import { Role } from '../role';
 
-/** Follows `lead` (or nobody yet) in a term. Source: etcd-io/raft raft.go, becomeFollower. */
+/** Makes the node a follower of `lead`, which may be `none`, in a term. Source: etcd-io/raft raft.go, becomeFollower. */
 export function becomeFollower(node: RaftNode, term: number, lead: number): void {
   reset(node, term);
   node.lead = lead;
   enter(node, Role.Follower);
 }
 
-/** Asks whether it would win, without touching term or vote (thesis 9.6). */
+/** Makes the node a pre-candidate, which tests whether it would win without changing its term or vote (thesis 9.6). */
 export function becomePreCandidate(node: RaftNode): void {
   refuse(node, Role.Leader);
   node.votes = new Map();
@@ -22,14 +22,14 @@ export function becomePreCandidate(node: RaftNode): void {
 export function becomeCandidate(node: RaftNode): void {
   refuse(node, Role.Leader);
   reset(node, node.term + 1);
-  // Who wants to lead has nobody to ask for a snapshot.
+  // A candidate has no leader to ask for a snapshot.
   if (node.extras.requestedSnapshot !== 0) node.extras = { ...node.extras, requestedSnapshot: 0 };
   node.vote = node.id;
   node.votes = new Map();
   enter(node, Role.Candidate);
 }
 
-/** Leads, and appends the empty entry that its first commit needs (paper 5.4.2 and 8). */
+/** Makes the node the leader, and appends the empty entry that its first commit needs (paper 5.4.2 and 8). */
 export function becomeLeader(node: RaftNode): void {
   refuse(node, Role.Follower);
   const { term, log, configuration } = node;
@@ -45,7 +45,7 @@ export function becomeLeader(node: RaftNode): void {
     own.becomeReplicate();
     own.recentActive = true;
   }
-  // A membership change may be among the last entries: scanning for it would cost more than waiting for them.
+  // The last entries may include a membership change. Waiting until they are applied is cheaper than scanning them.
   leadership.pendingConfIndex = lastIndex;
   node.leadership = leadership;
   node.role = Role.Leader;
@@ -71,7 +71,7 @@ function enter(node: RaftNode, role: Role): void {
   node.settings.observer?.({ id: node.id, kind: 'became', role, term: node.term });
 }
 
-/** No message leads here: whoever calls it has made a mistake. */
+/** Throws if the node has the role `from`. No message can cause that transition, so it is a bug in the caller. */
 function refuse(node: RaftNode, from: Role): void {
   if (node.role === from) throw new Error(`node ${node.id} cannot change its role so from ${Role[from]}`);
 }

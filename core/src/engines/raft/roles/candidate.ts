@@ -8,7 +8,10 @@ import { StepResult } from '../step-result';
 import { becomeFollower, becomeLeader } from './become';
 import { campaignNow, commitByVote, countVote } from './election';
 
-/** Candidates and pre-candidates; either counts only its own kind of vote. Source: etcd-io/raft raft.go, stepCandidate. */
+/**
+ * Handles a message on a candidate or pre-candidate, each of which counts only its own kind of vote. Source:
+ * etcd-io/raft raft.go, stepCandidate.
+ */
 export function stepCandidate(node: RaftNode, message: Message): StepResult {
   const { id, term, role, settings } = node;
   const answer = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
@@ -39,7 +42,7 @@ export function stepCandidate(node: RaftNode, message: Message): StepResult {
 function takeVote(node: RaftNode, message: Message): void {
   const result = countVote(node, message);
   if (result === 'lost') {
-    // The refusal of a pre-vote may carry a later term than ours, which we keep.
+    // A pre-vote response may carry a later term, so keep the node's own term.
     becomeFollower(node, node.term, none);
   } else if (result === 'won') {
     win(node);

@@ -7,7 +7,7 @@ import { becomeCandidate, becomeFollower, becomePreCandidate } from './become';
 
 export type Campaign = 'pre-vote' | 'vote' | 'transfer';
 
-/** Campaigns, unless the node must not. Source: etcd-io/raft raft.go, hup. */
+/** Starts a campaign, unless the node leads, may not lead or has an unapplied change. Source: etcd-io/raft raft.go, hup. */
 export function startCampaign(node: RaftNode, campaign: Campaign): void {
   const { id, term, log } = node;
   const observer = node.settings.observer;
@@ -23,7 +23,7 @@ export function startCampaign(node: RaftNode, campaign: Campaign): void {
   }
 }
 
-/** Asks all voters of both halves; its own vote counts when it is durable. Paper 5.2; source: raft.go, campaign. */
+/** Requests votes from both halves. The node's own vote counts once it is durable. Paper 5.2; source: raft.go, campaign. */
 export function campaignNow(node: RaftNode, campaign: Campaign): void {
   const preVote = campaign === 'pre-vote';
   if (preVote) becomePreCandidate(node);
@@ -55,7 +55,7 @@ function answerTo(request: MessageType): MessageType {
   return request === MessageType.Vote ? MessageType.VoteResp : MessageType.PreVoteResp;
 }
 
-/** Grants or refuses a vote. Paper 5.2 and 5.4.1; learners vote too: they may not know yet that they were promoted. */
+/** Grants or refuses a vote (paper 5.2 and 5.4.1). Learners vote too, because they may not know of their promotion yet. */
 export function answerVote(node: RaftNode, message: Message): void {
   const { id, term, vote, log, settings } = node;
   const { lastIndex, lastTerm } = log;
@@ -68,7 +68,7 @@ export function answerVote(node: RaftNode, message: Message): void {
   const kind = granted ? 'vote-cast' : 'vote-refused';
   settings.observer?.({ id, kind, lastTerm, lastIndex, vote, term, message });
   const answer = newMessage(answerTo(message.type), message.from);
-  // A granted pre-vote has the term that the candidate asked for: it would ignore an older one.
+  // A granted pre-vote carries the requested term, because the candidate would ignore an older one.
   answer.term = granted ? message.term : term;
   answer.reject = !granted;
   if (!granted && settings.commitByVote) sendCommit(node, answer);
@@ -92,7 +92,10 @@ export function refuseOldPreVote(node: RaftNode, message: Message): void {
   send(node, answer);
 }
 
-/** Records an answer and counts. The first answer of a member stands. Source: etcd-io/raft raft.go, poll. */
+/**
+ * Records a vote and returns the result so far. Only a member's first response counts. Source: etcd-io/raft raft.go,
+ * poll.
+ */
 export function countVote(node: RaftNode, message: Message): VoteResult {
   const { id, term, configuration, settings } = node;
   const { from, type: answer } = message;
@@ -115,8 +118,8 @@ function sendCommit(node: RaftNode, message: Message): void {
 }
 
 /**
- * Catches up with the commit index of a vote or its refusal. A candidate that finds a membership change so gives up:
- * it counted by the old membership. Source: tikv/raft-rs raft.rs, maybe_commit_by_vote.
+ * Adopts the commit index of a vote request or refusal. A candidate that thereby commits a membership change steps
+ * down, because it counted votes by the old membership. Source: tikv/raft-rs raft.rs, maybe_commit_by_vote.
  */
 export function commitByVote(node: RaftNode, message: Message): void {
   const { log } = node;

@@ -6,7 +6,7 @@ import { outboxOf, send } from '../send';
 import { StepResult } from '../step-result';
 import { startCampaign } from './election';
 
-/** Source: etcd-io/raft raft.go, stepFollower. */
+/** Handles a message on a follower. Source: etcd-io/raft raft.go, stepFollower. */
 export function stepFollower(node: RaftNode, message: Message): StepResult {
   switch (message.type) {
     case MessageType.App:
@@ -36,7 +36,7 @@ export function stepFollower(node: RaftNode, message: Message): StepResult {
     case MessageType.TimeoutNow: {
       const { id, term, settings } = node;
       settings.observer?.({ id, kind: 'timeout-now', from: message.from, term });
-      // The leader itself asks: there is no partition that a pre-vote would have to find out.
+      // Skip the pre-vote: the request comes from the leader, so this node is not partitioned.
       startCampaign(node, 'transfer');
       return StepResult.Ok;
     }
@@ -74,7 +74,7 @@ function forward(
   else send(node, { ...message, to: lead });
 }
 
-/** A follower that knows its leader to be gone may vote before the lease is over. */
+/** Forgets the leader, so that the follower may vote before the leader's lease ends. Refused if reads rely on leases. */
 function forgetLeader(node: RaftNode): void {
   const { id, lead, term, settings } = node;
   if (settings.leaseReads) {

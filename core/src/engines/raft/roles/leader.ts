@@ -7,7 +7,7 @@ import { StepResult } from '../step-result';
 import { becomeFollower } from './become';
 import { transferTo } from './transfer';
 
-/** Source: etcd-io/raft raft.go, stepLeader. */
+/** Handles a message on the leader. Source: etcd-io/raft raft.go, stepLeader. */
 export function stepLeader(node: RaftNode, leadership: Leadership, message: Message): StepResult {
   switch (message.type) {
     case MessageType.Prop:
@@ -22,7 +22,7 @@ export function stepLeader(node: RaftNode, leadership: Leadership, message: Mess
   }
 }
 
-/** What only a member can say. */
+/** Handles the messages that are valid only from a member of the group. */
 function stepPeer(node: RaftNode, leadership: Leadership, message: Message): StepResult {
   const progress = leadership.get(message.from);
   if (progress === undefined) {
@@ -45,7 +45,7 @@ function stepPeer(node: RaftNode, leadership: Leadership, message: Message): Ste
   return StepResult.Ok;
 }
 
-/** A leader that has not heard of a quorum for an election timeout is none (thesis 6.2). */
+/** Makes the leader step down if no quorum was active during the last election timeout (thesis 6.2). */
 export function checkQuorum(node: RaftNode, leadership: Leadership): void {
   if (!leadership.quorumActive) {
     node.settings.observer?.({ id: node.id, kind: 'quorum-lost' });

@@ -30,7 +30,7 @@ export function transferTo(
     return;
   }
   settings.observer?.({ id, kind: 'transfer-started', transferee, term });
-  // It has one election timeout from now on.
+  // The transfer must finish within one election timeout from now.
   node.electionElapsed = 0;
   leadership.transferee = transferee;
   if (progress.match === log.lastIndex) {
@@ -41,7 +41,7 @@ export function transferTo(
   }
 }
 
-/** The transferee has acknowledged entries: does it have them all now? */
+/** Tells the transferee to campaign once it has acknowledged all entries. */
 export function continueTransfer(node: RaftNode, leadership: Leadership, progress: Progress): void {
   const { id, term, log, settings } = node;
   const { transferee } = leadership;

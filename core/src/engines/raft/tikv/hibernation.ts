@@ -4,24 +4,25 @@ import type { RaftNode } from '../node';
 import { jointVote } from '../quorum';
 
 /**
- * - `ordered`: the group works, its clocks tick.
- * - `idle`: it hibernates.
- * - `pre-chaos`: it hibernates, and one check has found it so.
- * - `chaos`: something is wrong; followers tick and campaign.
+ * The hibernation state of a peer:
+ * - `ordered`: the group is active and its clocks tick.
+ * - `idle`: the group hibernates.
+ * - `pre-chaos`: the group hibernates, and one stale-peer check has found no sign of the leader.
+ * - `chaos`: the leader may be gone, so followers tick and campaign.
  */
 export type GroupState = 'ordered' | 'idle' | 'pre-chaos' | 'chaos';
 
 /**
- * Where a peer is on its way to sleep and back. A leader asks the others first: only when all have agreed that are not
- * down, and these are a quorum, it sleeps. Not modelled: a cluster with stores older than 5.0 does not ask. Source:
+ * Tracks whether a peer hibernates. A leader asks the other members first, and hibernates only if all that are not
+ * down have agreed and form a quorum. Not modelled: a cluster with stores older than 5.0 skips the question. Source:
  * tikv/tikv components/raftstore/src/store/hibernate_state.rs, maybe_hibernate.
  */
 export class Hibernation {
   state: GroupState = 'ordered';
-  /** Who has agreed, from the first question on; null before it. */
+  /** The members that have agreed to hibernate. Null until the leader first asks. */
   private agreed: Set<number> | null = null;
 
-  /** Whatever wakes the group makes the leader ask again. */
+  /** Changes the state. Any state but `idle` discards the agreements, so the leader must ask again. */
   reset(state: GroupState): void {
     if (state === this.state) return;
     this.state = state;
@@ -32,7 +33,7 @@ export class Hibernation {
     this.agreed?.add(id);
   }
 
-  /** May the leader `self` sleep? The first time it only begins to ask. */
+  /** Returns true if the leader `self` may hibernate. The first call only starts the poll and returns false. */
   allAgree(
     self: number,
     { voters, votersOutgoing, members }: Configuration,
@@ -50,9 +51,9 @@ export class Hibernation {
 }
 
 /**
- * Returns whether a leader has nothing left to do. It asks this only before the tick that checks the quorum. Followers
- * that are down count too: only a member that has every entry may be left alone. Not modelled: a forced leader, a change
- * of the replication mode, full disks and former witnesses keep it awake. Source: tikv/tikv
+ * Returns true if a leader has no pending work. It is true only before the tick that checks the quorum. Every member
+ * must have all entries, including followers that are down. Not modelled: a forced leader, a change of the
+ * replication mode, full disks and former witnesses keep the leader awake. Source: tikv/tikv
  * components/raftstore/src/store/peer.rs, check_before_tick.
  */
 export function leaderMaySleep({ leadership, log, id, settings, electionElapsed }: RaftNode): boolean {
@@ -67,8 +68,8 @@ export function leaderMaySleep({ leadership, log, id, settings, electionElapsed 
 }
 
 /**
- * May a follower stop its clock? Its leader sees to it that it has all. Not modelled: one that was a witness and waits
- * for the data does not sleep. Source: the same file, check_after_tick.
+ * Returns true if a follower may stop its clock. The leader makes sure that the follower has all entries. Not
+ * modelled: a former witness that waits for data stays awake. Source: the same peer.rs, check_after_tick.
  */
 export function followerMaySleep(node: RaftNode, state: GroupState): boolean {
   const { lead, configuration, log, term, leadership } = node;
@@ -82,9 +83,10 @@ export function followerMaySleep(node: RaftNode, state: GroupState): boolean {
 }
 
 /**
- * Does a sleeping follower count another tick, or does its clock stop? `missed` is what it has counted in its sleep,
- * `elapsed` what it had waited before. It makes up for both when it wakes, and then waits at least a heartbeat more
- * before it campaigns. Source: components/raftstore/src/store/fsm/peer.rs, on_raft_base_tick.
+ * Returns true if a hibernating follower counts another tick, and false if its clock stops. `missed` is the ticks
+ * counted during hibernation, and `elapsed` those before it. Both count when the follower wakes, and the limit leaves
+ * at least one heartbeat interval before it campaigns. Source: components/raftstore/src/store/fsm/peer.rs,
+ * on_raft_base_tick.
  */
 export function countsAsleep(
   missed: number,

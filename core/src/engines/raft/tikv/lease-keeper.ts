@@ -8,9 +8,9 @@ interface Proposal {
 }
 
 /**
- * Renews a leader's lease by what a quorum has answered: what was committed in its term, from the time of the proposal
- * on, and reads that were confirmed, from the time they were asked. Not modelled: no lease is renewed while the Region
- * splits, merges, is led by force or flashed back, and the commit of a merge makes it suspect. Source: tikv/tikv
+ * Renews a leader's lease whenever a quorum responds: from the proposal time of each entry that is committed in its
+ * term, and from the request time of each confirmed read. Not modelled: no lease is renewed during a split, a merge,
+ * forced leadership or a flashback, and committing a merge makes the lease suspect. Source: tikv/tikv
  * components/raftstore/src/store/peer.rs, handle_raft_committed_entries, apply_reads, maybe_renew_leader_lease.
  */
 export class LeaseKeeper {
@@ -22,12 +22,12 @@ export class LeaseKeeper {
     this.lease = new LeaderLease(max);
   }
 
-  /** The newest entry of the log was proposed at that time. */
+  /** Records that the newest entry of the log was proposed at time `at`. */
   proposed({ leadership, log, term }: RaftNode, at: number): void {
     if (leadership !== null) this.proposals.push({ index: log.lastIndex, term, at });
   }
 
-  /** The node has done something. True where it has just been elected. */
+  /** Updates the lease after the node has taken a step. Returns true if the node has just been elected. */
   watch(node: RaftNode, now: number): boolean {
     const leads = node.role === Role.Leader;
     const elected = leads && !this.led;
@@ -46,13 +46,13 @@ export class LeaseKeeper {
     return elected;
   }
 
-  /** A quorum has confirmed the leader since the read was asked; but another may have been told to campaign since. */
+  /** Renews the lease after a quorum confirmed a read, unless the term has changed or a transfer made the lease suspect. */
   confirmed({ role, term }: RaftNode, askedIn: number, askedAt: number): void {
     if (role === Role.Leader && term === askedIn && this.lease.state(askedAt) !== 'suspect')
       this.lease.renew(askedAt);
   }
 
-  /** The store starts anew. */
+  /** Resets all state, as when the store restarts. */
   forget(): void {
     this.proposals = [];
     this.led = false;
@@ -61,18 +61,18 @@ export class LeaseKeeper {
 }
 
 /**
- * - `valid`: the leader may read its own state machine without asking anybody.
- * - `suspect`: another may lead already, because leadership was being handed over.
- * - `expired`: a quorum must confirm the leader first.
+ * The state of a lease:
+ * - `valid`: the leader may serve reads locally.
+ * - `suspect`: another node may already lead, because a leader transfer has started.
+ * - `expired`: a quorum must confirm the leader before it serves a read.
  */
 type LeaseState = 'valid' | 'suspect' | 'expired';
 
 /**
- * A leader's lease: until `max` after a message was sent that a quorum has answered, no other can be elected, since a
- * quorum refuses its votes for an election timeout from then on. That timeout is counted in ticks, of which the first
- * may come at once, so `max` must not be more than the election timeout less one tick, by the slowest clock. Times are
- * the leader's own, in any unit. Source: tikv/tikv components/raftstore/src/store/util.rs, Lease;
- * `raft-store-max-leader-lease`, 9 s.
+ * A leader's lease. No other node can be elected until `max` after the sending of a message that a quorum answered,
+ * because that quorum refuses votes for an election timeout. The timeout is counted in ticks, and the first tick may
+ * come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's clock, in any unit.
+ * Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`, 9 s.
  */
 class LeaderLease {
   private bound = Number.NEGATIVE_INFINITY;
@@ -80,7 +80,7 @@ class LeaderLease {
 
   constructor(readonly max: number) {}
 
-  /** A quorum has answered what was sent at `sentAt`: a commit of this term, or the heartbeats of a read. */
+  /** Extends the lease after a quorum has answered an append or a read's heartbeat that was sent at `sentAt`. */
   renew(sentAt: number): void {
     const bound = sentAt + this.max;
     if (bound < this.bound) return;
@@ -89,15 +89,15 @@ class LeaderLease {
   }
 
   /**
-   * Somebody was told at `sentAt` to campaign inside the lease: what was sent before counts no more. Source: the same
-   * folder's peer.rs, send_raft_messages.
+   * Marks the lease as suspect because a peer was told to campaign at `sentAt`. Earlier messages can no longer renew
+   * it. Source: the same folder's peer.rs, send_raft_messages.
    */
   suspect(sentAt: number): void {
     this.bound = sentAt + this.max;
     this.suspected = true;
   }
 
-  /** The leadership is over. */
+  /** Ends the lease when the node stops leading. */
   expire(): void {
     this.bound = Number.NEGATIVE_INFINITY;
     this.suspected = false;

@@ -10,8 +10,8 @@ import { LeaseKeeper } from './lease-keeper';
 import { peerDownMs, type RaftstoreSettings } from './settings';
 
 /**
- * What peers say to one another beside Raft's messages. `awaken` is what PD has a store tell its peers while another
- * store is slow.
+ * The kinds of TiKV's extra messages, which peers exchange outside Raft. PD makes a store send `awaken` to its peers
+ * while another store is slow.
  */
 export type ExtraKind = 'hibernate request' | 'hibernate response' | 'awaken' | 'check stale peer';
 
@@ -22,19 +22,18 @@ export interface Extra {
 }
 
 /**
- * A peer as TiKV drives it: a node of the core with its clock, its sleep and its check for a missing leader.
- * The caller calls `baseTick` every `raft-base-tick-interval` while `ticking`, hands it
- * what arrives, handles the readies of `node`, and takes `extras` away. Times are the store's own milliseconds. Not
- * modelled: a peer that takes a snapshot does not tick; a member that was down or far behind and has caught up wakes
- * its leader, which tells PD; a change of the membership that leaves a follower without a leader wakes it. Source:
- * tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_raft_base_tick, on_raft_message, on_extra_message,
- * on_significant_msg and on_check_peer_stale_state_tick.
+ * A Raft node as TiKV drives it, with its clock, hibernation and the check for a missing leader. The caller must call
+ * `baseTick` every `raft-base-tick-interval` while `ticking` is true, deliver incoming messages, handle each `Ready`
+ * of `node`, and drain `extras`. Times are in ms on the store's clock. Not modelled: a peer does not tick while it
+ * applies a snapshot; a member that has caught up wakes its leader, which reports to PD; a membership change wakes a
+ * follower that it leaves without a leader. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs,
+ * on_raft_base_tick, on_raft_message, on_extra_message, on_significant_msg and on_check_peer_stale_state_tick.
  */
 export class TikvPeer {
   readonly hibernation = new Hibernation();
   readonly keeper: LeaseKeeper;
   ticking = true;
-  /** To be sent, and taken away by who sends them. */
+  /** The outgoing extra messages. The caller sends and removes them. */
   extras: Extra[] = [];
   private missingTicks = 0;
   private missingSinceMs: number | null = null;
@@ -52,7 +51,7 @@ export class TikvPeer {
     return this.node.role === Role.Leader;
   }
 
-  /** One tick of the clock. Asleep, a follower only counts it, and stops its clock in time not to campaign when it wakes. */
+  /** Handles a tick. A hibernating follower only counts it, and stops counting early enough not to campaign on waking. */
   baseTick(nowMs: number): void {
     const { node, hibernation, settings } = this;
     if (!settings.hibernateRegions) {
@@ -80,7 +79,10 @@ export class TikvPeer {
     if (asLeader) this.ticking = false;
   }
 
-  /** Returns whether all members that are not down have agreed, and asks them if not. Source: peer.rs, collect_down_peers. */
+  /**
+   * Returns true if all members that are not down agree to hibernate, or else asks them. Source: peer.rs,
+   * collect_down_peers.
+   */
   private askToSleep(nowMs: number): boolean {
     const { configuration, id } = this.node;
     for (const member of configuration.members)
@@ -92,7 +94,7 @@ export class TikvPeer {
     return false;
   }
 
-  /** A message of Raft arrives. */
+  /** Handles an incoming Raft message. */
   receive(message: Message, nowMs: number): StepResult {
     const { node, settings } = this;
     const { type, from } = message;
@@ -133,22 +135,19 @@ export class TikvPeer {
     }
   }
 
-  /**
-   * A client asks for a write, or a read that the leader's lease does not cover. At a follower that means that the
-   * client has not found the leader.
-   */
+  /** Wakes the peer for a write, or a read outside the lease. At a follower, a request means the client found no leader. */
   request(): void {
     if (this.isLeader) this.wakeInOrder();
     else this.wake('chaos');
   }
 
-  /** The connection to the store of this member broke: the store's own peers learn of it at once, asleep or not. */
+  /** Handles a broken connection to a member's store. A store notifies its peers at once, even those that hibernate. */
   unreachable(id: number): void {
     if (this.isLeader) reportUnreachable(this.node, id);
     else if (id === this.node.lead) this.wake('chaos');
   }
 
-  /** Every `peer-stale-state-check-interval`: sleepers without a word of their leader wake with the third check. */
+  /** Runs every `peer-stale-state-check-interval`. A hibernating follower that hears no leader wakes on the third check. */
   staleTick(nowMs: number): void {
     const { node, settings } = this;
     if (settings.hibernateRegions) this.rouse();
@@ -157,8 +156,9 @@ export class TikvPeer {
   }
 
   /**
-   * Returns whether the leader has been missing for so long that the others are asked about this peer. The time counts from
-   * the first check that finds no leader. Source: components/raftstore/src/store/peer.rs, check_stale_state.
+   * Returns true if the leader has been missing so long that this peer asks the others whether it is stale. The time
+   * counts from the first check that finds no leader. Source: components/raftstore/src/store/peer.rs,
+   * check_stale_state.
    */
   private missesLeader(nowMs: number): boolean {
     const { abnormalLeaderMissingMs, maxLeaderMissingMs } = this.settings;
@@ -167,7 +167,7 @@ export class TikvPeer {
       return false;
     }
     const missingMs = nowMs - this.missingSinceMs;
-    // TiKV asks PD too then, and starts to count again.
+    // At this point TiKV also asks PD, and restarts the timer.
     if (missingMs >= maxLeaderMissingMs) this.missingSinceMs = nowMs;
     return missingMs >= abnormalLeaderMissingMs;
   }
@@ -176,7 +176,7 @@ export class TikvPeer {
     const { state } = this.hibernation;
     if (state === 'idle' && this.isLeader) beat(this.node);
     else if (state === 'idle') {
-      // One that still counts in its sleep has just heard of its leader.
+      // A follower that is still counting ticks has heard from its leader recently.
       if (!this.ticking) this.hibernation.reset('pre-chaos');
     } else if (state === 'pre-chaos') this.hibernation.reset('chaos');
     else if (state === 'chaos') this.ticking = true;
@@ -187,13 +187,13 @@ export class TikvPeer {
     this.ticking = true;
   }
 
-  /** The leader is there, so that nothing has been missed. */
+  /** Wakes the peer and discards its missed ticks, because the leader is known to be alive. */
   private wakeInOrder(): void {
     this.missingTicks = 0;
     this.wake('ordered');
   }
 
-  /** Starts to time the silence of all members when this peer has just been elected. */
+  /** Updates the lease. If this peer has just been elected, starts timing the silence of all members. */
   private watch(nowMs: number): void {
     if (!this.keeper.watch(this.node, nowMs)) return;
     this.missingTicks = 0;
@@ -207,10 +207,11 @@ export class TikvPeer {
 }
 
 /**
- * A store that has started does not remember which leader it heard of last, and must not break that leader's lease:
- * for one election timeout it drops every request for a vote or a pre-vote, also one after a transfer. They wake its
- * Region all the same. Source: tikv/tikv components/raftstore/src/store/peer.rs, step, and fsm/store.rs,
- * maybe_in_unsafe_vote_period; `allow-unsafe-vote-after-start`, false. Not known: in which version it came.
+ * Returns true if a restarted store drops a vote request. The store does not remember its last leader and must not
+ * break that leader's lease, so for one election timeout it drops all vote and pre-vote requests, even those of a
+ * transfer. They still wake the Region. Source: tikv/tikv components/raftstore/src/store/peer.rs, step, and
+ * fsm/store.rs, maybe_in_unsafe_vote_period; `allow-unsafe-vote-after-start`, false. The version that added it is not
+ * known.
  */
 export function refusesVoteAfterStart(
   { type }: Message,

@@ -2,14 +2,14 @@ import { defaultRegionBytes } from '../../../base/facts/region-size';
 import { atLeast } from '../../../base/facts/versions';
 import { type Settings, tikvSettings } from '../settings';
 
-/** How TiKV drives its Raft groups: `raftstore.*`. Times in milliseconds, sizes in bytes, ticks of `baseTickMs`. */
+/** TiKV's `raftstore.*` settings for Raft groups. Times are in ms, sizes in bytes, and a tick lasts `baseTickMs`. */
 export interface RaftstoreSettings {
   readonly baseTickMs: number;
   readonly heartbeatTicks: number;
   readonly electionTicks: number;
-  /** 0 = `electionTicks`. */
+  /** 0 means `electionTicks`. */
   readonly minElectionTicks: number;
-  /** 0 = twice `electionTicks`. Drawn below it. */
+  /** The exclusive upper bound of the election timeout. 0 means twice `electionTicks`. */
   readonly maxElectionTicks: number;
   readonly maxLeaderLeaseMs: number;
   readonly hibernateRegions: boolean;
@@ -32,15 +32,16 @@ const mib = 1024 ** 2;
 
 /** Settings outside `raftstore` from which TiKV derives defaults. */
 export interface RaftstoreContext {
-  /** `coprocessor.region-split-size`, where it is set. */
+  /** `coprocessor.region-split-size`, if it is set. */
   readonly splitBytes?: number | undefined;
-  /** `storage.engine` is `partitioned-raft-kv`. */
+  /** True if `storage.engine` is `partitioned-raft-kv`. */
   readonly isPartitioned?: boolean;
 }
 
 /**
- * Three quarters of the split size, in entries of 1 KiB. Before v6.1.0 that of the default size counts, whatever is set.
- * Source: tikv/tikv components/raftstore/src/store/config.rs, optimize_for and validate.
+ * Returns the default log limits: three quarters of the split size, counted in entries of 1 KiB. Before v6.1.0 the
+ * default split size applies even if another is set. Source: tikv/tikv components/raftstore/src/store/config.rs,
+ * optimize_for and validate.
  */
 function logLimits(
   version: string,
@@ -54,9 +55,9 @@ function logLimits(
 }
 
 /**
- * The defaults of a version; text that is no version stands for the newest. Source: tikv/tikv
- * components/raftstore/src/store/config.rs and src/config/mod.rs: Regions hibernate since v5.0.2, and
- * entries are applied before they are durable since v8.2.0.
+ * Returns the defaults of a version. Text that is not a version means the newest. Regions hibernate since v5.0.2, and
+ * entries are applied before they are durable since v8.2.0. Source: tikv/tikv
+ * components/raftstore/src/store/config.rs and src/config/mod.rs.
  */
 export function raftstoreDefaults(version: string, context: RaftstoreContext = {}): RaftstoreSettings {
   const since = (wanted: string) => atLeast(version, wanted);
@@ -82,8 +83,8 @@ export function raftstoreDefaults(version: string, context: RaftstoreContext = {
 }
 
 /**
- * Returns whether TiKV starts with these settings. Source: the same config.rs, Config::validate, of master in August
- * 2026; not known: since when it refuses a `leader-transfer-max-log-lag` below 10.
+ * Returns true if TiKV starts with these settings. Source: the same config.rs, Config::validate, of master in August
+ * 2026. The version since which it refuses a `leader-transfer-max-log-lag` below 10 is not known.
  */
 export function areValidSettings(settings: RaftstoreSettings): boolean {
   const { baseTickMs, heartbeatTicks, electionTicks, staleCheckMs, abnormalLeaderMissingMs } = settings;
@@ -105,7 +106,7 @@ export function areValidSettings(settings: RaftstoreSettings): boolean {
   );
 }
 
-/** From how many ticks, to below how many, a follower's patience is drawn. */
+/** Returns the range `[min, max)` of ticks from which a follower draws its election timeout. */
 export function electionRange({
   electionTicks,
   minElectionTicks,
@@ -115,17 +116,19 @@ export function electionRange({
 }
 
 /**
- * The silence after which a leader reports a member as down: as set, but where Regions hibernate two checks for stale
- * peers at least, since a sleeping member answers no sooner. Source: Config::validate, which raises the setting.
+ * Returns the silence after which a leader reports a member as down. If Regions hibernate, it is at least two
+ * stale-peer checks, because a hibernating member responds no sooner. Source: Config::validate, which raises the
+ * setting.
  */
 export function peerDownMs({ hibernateRegions, maxPeerDownMs, staleCheckMs }: RaftstoreSettings): number {
   return hibernateRegions ? Math.max(maxPeerDownMs, 2 * staleCheckMs) : maxPeerDownMs;
 }
 
 /**
- * The settings of the Raft core below. `random` draws a whole number below its bound. Not modelled: TiKV lets a leader
- * apply ahead of its disk only from when it has applied what its log held as its term began, and broadcasts commits
- * until then. Source: components/raftstore/src/store/peer.rs, maybe_update_apply_unpersisted_log_state, on_role_changed.
+ * Converts raftstore settings to those of the Raft engine. `random` returns an integer below its bound. Not modelled:
+ * a leader in TiKV applies unpersisted entries only after it has applied the log that it had when its term began, and
+ * broadcasts commits until then. Source: components/raftstore/src/store/peer.rs,
+ * maybe_update_apply_unpersisted_log_state, on_role_changed.
  */
 export function coreSettings(raftstore: RaftstoreSettings, random: (bound: number) => number): Settings {
   const [minElectionTicks, maxElectionTicks] = electionRange(raftstore);

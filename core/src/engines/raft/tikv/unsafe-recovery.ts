@@ -1,6 +1,6 @@
 import { electionRange, type RaftstoreSettings } from './settings';
 
-/** What PD has the stores do after `unsafe remove-failed-stores`, one step a round of their heartbeats. */
+/** The stages of `unsafe remove-failed-stores`. PD performs one step in each round of store heartbeats. */
 export type RecoveryStage =
   | 'collect reports'
   | 'tombstone TiFlash learners'
@@ -12,30 +12,31 @@ export type RecoveryStage =
   | 'finished'
   | 'failed';
 
-/** What the reports of the living stores show. */
+/** The damage that the surviving stores report, as numbers of Regions or ranges. */
 export interface RecoveryNeeds {
-  /** Regions whose only living copies are TiFlash's. */
+  /** Regions whose only surviving copies are on TiFlash. */
   readonly learnersOnly: number;
   /** Regions without a quorum that were being merged. */
   readonly merging: number;
   readonly withoutQuorum: number;
-  /** Key ranges of which no copy lives. */
+  /** Key ranges without any surviving copy. */
   readonly emptyRanges: number;
 }
 
-/** Before it, the command was an experiment, and the schedulers had to be stopped by hand. */
+/** Before this version the command was experimental, and the schedulers had to be stopped by hand. */
 export const onlineRecoverySince = 'v6.1.0';
 
-/** A store is not removed while PD has heard of it within this time. */
+/** PD refuses to remove a store that has sent a heartbeat within this time. */
 export const failedStoreSilenceMs = 20_000;
 
 /** The whole recovery fails after this time. */
 export const recoveryTimeoutMs = 300_000;
 
 /**
- * The stages in their order; those with nothing to do are passed over, but whoever was forced is always let go again.
- * Not modelled: once no voter is left to be demoted PD looks at the first stages again; what fails lets go of the
- * forced before it has failed. Source: tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go, generatePlan and handleErr.
+ * Returns the needed stages in order. If any leader was forced, the stage that exits force leaders is always
+ * included. Not modelled: PD repeats the first stages once no voter is left to demote, and a failing recovery exits
+ * force leaders before it reports failure. Source: tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go,
+ * generatePlan and handleErr.
  */
 export function recoveryStages(needs: RecoveryNeeds): readonly RecoveryStage[] {
   const forced = needs.merging > 0 || needs.withoutQuorum > 0;
@@ -56,7 +57,7 @@ export function recoveryStages(needs: RecoveryNeeds): readonly RecoveryStage[] {
 export interface Survivor {
   readonly store: number;
   readonly isTiFlash: boolean;
-  /** A learner, or a voter that is being demoted. */
+  /** True for a learner, or a voter that is being demoted. */
   readonly isLearner: boolean;
 }
 

@@ -1,15 +1,15 @@
 /**
- * The append messages under way to one follower: index of the last entry and payload bytes of each, oldest first.
- * There is always one: a group at rest holds no window at all. Source: etcd-io/raft tracker/inflights.go.
+ * The window of appends in flight to one follower: the last index and the payload bytes of each, oldest first. It is
+ * never empty, because an idle group has no window. Source: etcd-io/raft tracker/inflights.go.
  */
 export class Inflights {
-  /** Pairs of index and bytes; those before `head` are free. */
+  /** A flat list of (index, bytes) pairs. The pairs before `head` have been freed. */
   private readonly pairs: number[];
   private head = 0;
 
   constructor(
     index: number,
-    /** Payload bytes of all that are under way. */
+    /** The total payload bytes in flight. */
     public bytes: number,
   ) {
     this.pairs = [index, bytes];
@@ -19,13 +19,13 @@ export class Inflights {
     return (this.pairs.length - this.head) >> 1;
   }
 
-  /** Adds a message whose last entry is `index`; indexes come in ascending order, and never into a full window. */
+  /** Adds a message whose last entry is `index`. Indexes must ascend, and the window must not be full. */
   add(index: number, bytes: number): void {
     this.pairs.push(index, bytes);
     this.bytes += bytes;
   }
 
-  /** Frees every message up to `index`; gives the number of those that are left. */
+  /** Frees every message up to `index`, and returns the number of messages that remain. */
   freeTo(index: number): number {
     const { pairs } = this;
     let { head } = this;
@@ -33,7 +33,7 @@ export class Inflights {
       this.bytes -= pairs[head + 1] ?? 0;
       head += 2;
     }
-    // Giving back the free half now and then keeps the cost of freeing constant.
+    // Compacting only when half of the list is free keeps the amortised cost constant.
     if (head > 64 && head * 2 > pairs.length) {
       pairs.splice(0, head);
       head = 0;
@@ -42,7 +42,7 @@ export class Inflights {
     return this.count;
   }
 
-  /** Is the window of `messages` and `bytes` used up? The message that crosses the limit of bytes is still let through. */
+  /** Returns true if the window has reached either limit. The message that crosses the byte limit is still allowed. */
   isFull(messages: number, bytes: number): boolean {
     return this.count >= messages || (bytes > 0 && this.bytes >= bytes);
   }

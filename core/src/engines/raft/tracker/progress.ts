@@ -4,36 +4,36 @@ import { Inflights } from './inflights';
 export enum ProgressState {
   /** One append at a time, until it is known where the logs agree. */
   Probe,
-  /** Appends are sent ahead of their acknowledgements. */
+  /** Appends are sent without waiting for acknowledgements. */
   Replicate,
-  /** Nothing is sent: a snapshot is under way. */
+  /** No appends are sent, because a snapshot is in flight. */
   Snapshot,
 }
 
-/** Limits on what may be under way to one follower: messages, and bytes of their payloads (0 = no limit). */
+/** The limits on what may be in flight to one follower. A byte limit of 0 means no limit. */
 export interface WindowLimits {
   readonly maxInflightMessages: number;
   readonly maxInflightBytes: number;
 }
 
-/** Bits of one number: every leader keeps a progress of every member. */
+/** The bits of `flags`. They are packed to save memory, since every leader tracks every member. */
 const learner = 1;
 const active = 2;
 const paused = 4;
 
-/** What a leader knows of one member, itself included. Source: etcd-io/raft tracker/progress.go. */
+/** A leader's view of one member, which may be the leader itself. Source: etcd-io/raft tracker/progress.go. */
 export class Progress {
-  /** Up to here the logs are known to agree; always less than `next`. */
+  /** The last index up to which the logs are known to agree. It is always less than `next`. */
   match = 0;
-  /** The next entry to send; those between are under way. */
+  /** The index of the next entry to send. Entries between `match` and `next` are in flight. */
   next: number;
   /** The last commit index that was sent, in an append or a heartbeat. */
   sentCommit = 0;
   state = ProgressState.Probe;
-  /** Index of the snapshot under way; 0 = none. */
+  /** The index of the snapshot in flight, or 0 if there is none. */
   pendingSnapshot = 0;
   private flags = 0;
-  /** What is under way in `Replicate`; null while nothing is. */
+  /** The appends in flight in the `Replicate` state. Null if there are none. */
   private inflights: Inflights | null = null;
 
   constructor(
@@ -53,7 +53,7 @@ export class Progress {
     this.flags = value ? this.flags | learner : this.flags & ~learner;
   }
 
-  /** Heard of since the last check of the quorum? */
+  /** True if the member has responded since the last quorum check. */
   get recentActive(): boolean {
     return (this.flags & active) !== 0;
   }
@@ -62,7 +62,7 @@ export class Progress {
     this.flags = value ? this.flags | active : this.flags & ~active;
   }
 
-  /** Is nothing sent until an acknowledgement or a heartbeat's answer comes? */
+  /** True if sending is paused until an acknowledgement or a heartbeat response arrives. */
   get flowPaused(): boolean {
     return (this.flags & paused) !== 0;
   }
@@ -108,7 +108,7 @@ export class Progress {
     this.sentCommit = index;
   }
 
-  /** Entries from `next` on were sent. A probe, and what fills the window, pauses the flow. */
+  /** Records that entries from `next` on were sent. Pauses the flow after a probe, or if the window is full. */
   sentEntries(count: number, bytes: number, limits: WindowLimits): void {
     if (this.state === ProgressState.Probe) {
       if (count > 0) this.flowPaused = true;
@@ -131,12 +131,12 @@ export class Progress {
     if (this.inflights?.freeTo(index) === 0) this.inflights = null;
   }
 
-  /** Would sending `commit` tell the follower something new? It cannot commit beyond what was sent to it. */
+  /** Returns true if sending `commit` can advance the follower, which cannot commit beyond the entries sent to it. */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommit && this.sentCommit < this.next - 1;
   }
 
-  /** An acknowledgement up to `index`; false where it says nothing new. */
+  /** Records an acknowledgement up to `index`. Returns false if it is outdated. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -146,8 +146,8 @@ export class Progress {
   }
 
   /**
-   * A rejection of the append after `rejected`, with the follower's hint; false where it is outdated. Source:
-   * etcd-io/raft tracker/progress.go, MaybeDecrTo.
+   * Lowers `next` after the rejection of the append that follows `rejected`, using the follower's hint. Returns false
+   * if the rejection is outdated. Source: etcd-io/raft tracker/progress.go, MaybeDecrTo.
    */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === ProgressState.Replicate) {

@@ -4,9 +4,9 @@ import { Progress } from './progress';
 
 const nobody: readonly Progress[] = [];
 
-/** The progress of every member, with the voters of both halves picked out for the quorum. */
+/** The progress of every member, with separate lists of the voters of both halves for computing the quorum. */
 export class Tracker {
-  /** Ascending by id. */
+  /** The progress of all members, in ascending order of id. */
   progress: readonly Progress[] = nobody;
   incoming: readonly Progress[] = nobody;
   outgoing: readonly Progress[] = nobody;
@@ -17,9 +17,9 @@ export class Tracker {
   }
 
   /**
-   * Follows a configuration: members that stay keep their progress, new ones start at `next`. They count as active, or
-   * else a check of the quorum could come before their first answer. Source: etcd-io/raft confchange/confchange.go,
-   * initProgress.
+   * Adopts a configuration. Remaining members keep their progress, and new ones start at `next`. New members count as
+   * active, because a quorum check could come before their first response. Source: etcd-io/raft
+   * confchange/confchange.go, initProgress.
    */
   adopt(configuration: Configuration, next: number, fresh: ReadonlySet<number>): void {
     this.progress = configuration.members.map((id) => {
@@ -35,7 +35,7 @@ export class Tracker {
     this.outgoing = this.pick(configuration.votersOutgoing);
   }
 
-  /** Has a quorum been heard of since the last check? Source: etcd-io/raft tracker/tracker.go, QuorumActive. */
+  /** True if a quorum has responded since the last check. Source: etcd-io/raft tracker/tracker.go, QuorumActive. */
   get quorumActive(): boolean {
     return activeMajority(this.incoming) && activeMajority(this.outgoing);
   }
