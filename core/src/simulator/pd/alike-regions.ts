@@ -1,10 +1,10 @@
-/** A set of Regions that also has every Region which PD's checkers cannot tell from one of them. */
+/** Provides a set of Regions that treats two Regions as equal if PD's checkers cannot distinguish them. */
 
 import type { Region } from '../../engines/placement/model/region';
 
-/** Sizes are not compared: they matter only to merges. */
+/** The comparison ignores sizes, because they matter only to merges. */
 export class AlikeRegions {
-  /** One Region for each hash. Another with the same hash takes its place. */
+  /** One Region for each hash. A later Region with the same hash replaces it. */
   private readonly known = new Map<number, Region>();
 
   add(region: Region): void {
@@ -21,7 +21,7 @@ export class AlikeRegions {
   }
 }
 
-/** The checkers break ties by the ids of the peers, so those must be in order. */
+/** Returns true if a Region is healthy and its peer ids ascend. The checkers break ties by peer id, so order matters. */
 function isPlain({ peers, downPeers, pendingPeers }: Region): boolean {
   return (
     downPeers.length + pendingPeers.length === 0 &&

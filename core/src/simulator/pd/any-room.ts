@@ -1,9 +1,12 @@
-/** Where nothing tells the amount of data, nobody can say that it does not fit: an answer says how full disks may be. */
+/**
+ * Handles clusters whose amount of data is unknown. Instead of claiming that data does not fit, answers give a fill
+ * limit.
+ */
 
 import type { Description } from '../../model/description/describe';
 import type { Moment } from './moment';
 
-/** The same cluster, in which no disk is low on space if the amount of data is only assumed. */
+/** Returns the cluster with PD's low-space limit lifted if the amount of data is only assumed. */
 export function withAnyRoom(cluster: Description): Description {
   const { data, view } = cluster;
   if (!data.isAssumed) return cluster;
@@ -12,8 +15,9 @@ export function withAnyRoom(cluster: Description): Description {
 }
 
 /**
- * How full all disks may be so that none passes the low-space line: with more data all of them grow alike. Nothing where
- * the amount of data is known, or no disk grows. Moments go by the places of the stores.
+ * Returns the highest initial fill at which no disk ends above the low-space threshold, assuming that all disks grow
+ * in proportion to the data. Returns undefined if the amount of data is known or no disk grows. `before` and `after`
+ * are indexed by store.
  */
 export function roomUpTo(
   { data, view }: Description,

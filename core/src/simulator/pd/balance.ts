@@ -1,4 +1,4 @@
-/** PD's balance-region and balance-leader, while there is something to even out. */
+/** Runs PD's balance-region, balance-leader and evict-leader schedulers on the simulated Regions. */
 
 import { mapped } from '../../base/collections/mapped';
 import { remembered } from '../../base/collections/remembered';
@@ -17,12 +17,12 @@ import type { Timing } from './pace';
 import { type Done, run } from './patrol';
 import type { World } from './world';
 
-/** Rounds without an operator after which a scheduler is done: it draws Regions, and may miss the one that would do. */
+/** The number of rounds without an operator after which a scheduler is done. A single round may miss a suitable Region. */
 const quietRounds = 3;
 
 /**
- * Moves copies until the slice of time is used up, and tells `note` of each. Whether one was moved. `settled`: the ids of
- * stores that have nothing to give; with them, each other store gets one try.
+ * Moves copies until the time slice is used up, and calls `note` for each move. Returns true if a copy moved.
+ * `settled` has the ids of stores to skip as sources; if it is given, every other store gets only one try.
  */
 export function balanceRegions(
   world: World,
@@ -41,7 +41,7 @@ export function balanceRegions(
     if (operator === undefined || region === undefined || done === undefined) {
       if (settled !== undefined && operator === undefined) break;
       quiet++;
-      // Before it counts as done, every store gets all its tries.
+      // Retry all stores in every quiet round, so that balancing does not end too early.
       if (!moved && settled === undefined) fruitless.clear();
       continue;
     }
@@ -53,7 +53,7 @@ export function balanceRegions(
   return moved;
 }
 
-/** PD tolerates a difference of so many Regions; a played Region stands for several of them. */
+/** Returns the view with PD's tolerance scaled to the sample, in which one simulated Region represents several. */
 function withSampleTolerance({ now, weight, grain }: World): ClusterView {
   const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
   const tolerantSizeRatio = Math.max(
@@ -70,17 +70,17 @@ function withTolerance(view: ClusterView, tolerantSizeRatio: number): ClusterVie
   return revisedView(view, known);
 }
 
-/** Thousands of rounds in a row have the same tolerance. */
+/** Caches the last configuration, because thousands of consecutive rounds have the same tolerance. */
 const lastTolerance = remembered((config: Config) => ({ config }));
 
 /**
- * Transfers played leaders until they are even or `most` have moved, and returns how many did. In steps of some
- * milliseconds, each of which tells the share that is done.
+ * Transfers simulated leaders until they are balanced or `most` have moved, and returns the number moved. Yields the
+ * completed fraction every few milliseconds.
  */
 export function* balancingLeaders(world: World, choose: Choose, most: number): Generator<number, number> {
   const { regions } = world;
   const { schedule } = world.now.config;
-  // Where a played leader stands for several, five of them are too many to tolerate.
+  // If a simulated leader represents several, PD's default tolerance of five leaders is too wide.
   const tolerantSizeRatio =
     schedule.tolerantSizeRatio === 0 && world.meanWeight > 1 ? 1 : schedule.tolerantSizeRatio;
   const tooMany = leadersTooMany(world);
@@ -94,7 +94,7 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
     }
     const made: readonly Operator[] = balanceLeader(
       roundOf(world, view, choose),
-      // Fewer rounds are quicker to play, and the time is counted by leader.
+      // Large batches are faster to simulate, and do not change the time, which is counted per leader.
       Math.min(world.now.profile.balanceLeaderBatchMax, most - moved),
     );
     quiet = made.length === 0 ? quiet + 1 : 0;
@@ -103,12 +103,12 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
   return moved;
 }
 
-/** PD's evict-leader moves up to `most` played leaders off a store; returns how many could go. */
+/** Moves up to `most` simulated leaders off a store with PD's evict-leader, and returns the number moved. */
 export function evictLeaders(world: World, choose: Choose, storeIndex: number, most: number): number {
   const stores = new Map([[world.now.stores[storeIndex]?.id ?? 0, allKeys]]);
   const round = roundOf(world, world.now, choose);
   let moved = 0;
-  // It draws one Region at a time, and many may have no follower that can lead.
+  // The scheduler draws one Region at a time, and many may have no follower that can lead.
   for (let misses = 0; moved < most && misses < 3 * world.leadersOn(storeIndex); ) {
     const more = transfer(world, evictLeader(round, stores, 1));
     moved += more;
@@ -129,19 +129,19 @@ function transfer(world: World, operators: readonly Operator[]): number {
   return moved;
 }
 
-/** Whether a store has a fifth more simulated leaders than the mean. */
+/** Returns true if a store has over 20 % more simulated leaders than the mean. */
 export function areLeadersUneven(world: World): boolean {
   const { leaders, mean } = leadersOf(world);
   return leaders.some((count) => count > 1.2 * mean);
 }
 
-/** Simulated leaders that stores have beyond the mean. */
+/** Returns the total number of simulated leaders that stores have above the mean. */
 function leadersTooMany(world: World): number {
   const { leaders, mean } = leadersOf(world);
   return leaders.reduce((sum, count) => sum + Math.max(0, count - mean), 0);
 }
 
-/** The simulated leaders by place, and their mean over the stores that are up. */
+/** Returns the simulated leaders by store index, and their mean over the stores that are up. */
 function leadersOf(world: World): { readonly leaders: readonly number[]; readonly mean: number } {
   const leaders = mapped(world.now.stores, (_, storeIndex) => world.leadersOn(storeIndex));
   const all = leaders.reduce((sum, count) => sum + count, 0);

@@ -1,9 +1,9 @@
-/** PD's record of a simulated store after its heartbeat. */
+/** Builds PD's record of a simulated store after a heartbeat. */
 
 import type { Store } from '../../engines/placement/model/store';
 import type { Held } from './holdings';
 
-/** Figures of the whole cluster. */
+/** The figures of a heartbeat, scaled to the real cluster instead of the sample. */
 interface Heartbeat {
   readonly lastHeartbeatMs: number;
   readonly peers: number;
@@ -11,14 +11,14 @@ interface Heartbeat {
   readonly availableBytes: number;
 }
 
-/** `sizeMib`: of a simulated Region of the usual size. */
+/** Returns the store with updated figures. `sizeMib` is the size of a simulated Region of the usual size. */
 export function heardStore(
   store: Store,
   held: Held,
   sizeMib: number,
   { lastHeartbeatMs, peers, usedBytes, availableBytes }: Heartbeat,
 ): Store {
-  // Each field by name: a spread takes many times as long here.
+  // The fields are listed because a spread is many times slower here.
   return {
     id: store.id,
     labels: store.labels,
@@ -33,7 +33,7 @@ export function heardStore(
     evictedAsStopping: store.evictedAsStopping,
     slowScore: store.slowScore,
     limit: store.limit,
-    // Leaders are balanced by number: a played one counts as one.
+    // Leaders are balanced by count, so each simulated leader counts as one.
     leaderCount: held.leaders,
     leaderSizeMib: held.leaders * sizeMib,
     regionCount: peers,
@@ -44,7 +44,7 @@ export function heardStore(
     availableBytes,
     averageAvailableBytes: availableBytes,
     lastHeartbeatMs,
-    // What held the store up when the dump was made has passed.
+    // The temporary states that a dump recorded are assumed to have passed.
     isBusy: false,
     pendingPeerCount: 0,
     sendingSnapshots: 0,

@@ -1,23 +1,23 @@
-/** What the simulated Regions add up to on each store. */
+/** Sums up the simulated Regions on each store. */
 
 import { isLearner, type Region } from '../../engines/placement/model/region';
 
-/** Of a simulated Region, against one of the layout: how many Regions it stands for, and how much room they take. */
+/** The size of a simulated Region relative to its initial size: in represented Regions, and in disk space. */
 export interface Size {
   readonly regions: number;
   readonly bytes: number;
 }
 
-/** Without writes, every simulated Region keeps it. */
+/** The initial size of every simulated Region. Only writes change it. */
 export const usualSize: Size = { regions: 1, bytes: 1 };
 
 export interface Held {
-  /** Simulated copies, by what PD counts them as. */
+  /** The numbers of simulated copies, in the categories that PD counts. */
   peers: number;
   leaders: number;
   learners: number;
   witnesses: number;
-  /** Sums of their sizes. A witness holds no data. */
+  /** The sums of the copies' sizes, in the units of `Size`. A witness holds no bytes. */
   peerRegions: number;
   leaderRegions: number;
   bytes: number;
@@ -27,7 +27,7 @@ export function nothingHeld(): Held {
   return { peers: 0, leaders: 0, learners: 0, witnesses: 0, peerRegions: 0, leaderRegions: 0, bytes: 0 };
 }
 
-/** Adds `copies` (1, -1, or 0 where only the size changes) and a size to the stores of a Region. */
+/** Adds `copies` (1, -1, or 0 if only the size changes) and a size to the totals of each store of a Region. */
 export function hold(
   heldBy: (storeId: number) => Held | undefined,
   { peers, leader }: Region,

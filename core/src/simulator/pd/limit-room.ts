@@ -1,11 +1,11 @@
 import type { StoreLimitRoom } from '../../engines/placement/model/store';
 import type { Timing } from './pace';
 
-/** What the limits of a store say at this moment. It is a class because V8 is slow with getters that each object has of its own. */
+/** Reports whether a store's limits allow a move at this moment. It is a class because per-object getters are slow in V8. */
 export class LimitRoom implements StoreLimitRoom {
   readonly sendSnapshot = true;
 
-  /** Without `limits` there is always room. */
+  /** `place` is the store's index. Without `limits`, every move is allowed. */
   constructor(
     private readonly place: number,
     private readonly limits?: Pick<Timing, 'hasRoom' | 'canGive'>,

@@ -1,4 +1,4 @@
-/** The figures of a store at one moment of a simulation, scaled from the simulated Regions to the whole cluster. */
+/** Computes the figures of a store at one moment of a simulation, scaled from the sample to the whole cluster. */
 
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
@@ -10,7 +10,7 @@ export interface Moment {
   readonly usedBytes: number;
 }
 
-/** Returns what a dump has counted on a store, or else what was placed on it. `scale` is what one simulated copy stands for. */
+/** Returns a store's initial figures, from a dump or else from the sample. `scale` is what one simulated copy represents. */
 export function firstMoment(
   { dumps, data }: Description,
   { store, node }: DescribedStore,

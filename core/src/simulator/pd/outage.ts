@@ -1,4 +1,4 @@
-/** What failures do to the Regions at once: which elect another leader, and which cannot. */
+/** Computes the immediate effect of failures on Regions: which elect another leader, and which cannot. */
 
 import type { RandomStream } from '../../base/random';
 import { isLearner, type Region, revised, withLeader } from '../../engines/placement/model/region';
@@ -7,20 +7,20 @@ import type { World } from './world';
 /** A Region whose leader has changed, or is missing. */
 export interface Election {
   readonly before: Region;
-  /** Of all Regions, 0..1. */
+  /** The Region's share of all Regions, 0..1. */
   readonly share: number;
   readonly hasQuorum: boolean;
   readonly voters: number;
-  /** Voters that are up. */
+  /** The number of voters that are up. */
   readonly up: number;
 }
 
-/** Whether two stores, by their ids, can talk to each other. */
+/** Returns true if two stores, given by id, can reach each other. */
 export type Reaches = (one: number, other: number) => boolean;
 
 /**
- * Gives every Region a leader that a majority of its voters can hear, or none. Learners have no vote, and a witness
- * never leads for long. Without `reaches` no line is cut.
+ * Gives every Region a leader that reaches a majority of its voters, or no leader, and returns the changes. Learners
+ * do not vote, and a witness is never chosen because it leads only briefly. Without `reaches` there is no partition.
  */
 export function elect(world: World, random: RandomStream, reaches?: Reaches): Election[] {
   const elections: Election[] = [];
@@ -43,16 +43,19 @@ export function elect(world: World, random: RandomStream, reaches?: Reaches): El
   return elections;
 }
 
-/** Shares of the Regions, 0..1. */
+/** The effect of failures, as shares of all Regions, 0..1. */
 export interface Outage {
   readonly noQuorum: number;
-  /** No voter's disk is left. */
+  /** The share of Regions for which the disks of all voters are gone. */
   readonly lost: number;
-  /** With a quorum, and with a copy on a store that is down. */
+  /** The share of Regions that have a quorum, but have a copy on a store that is down. */
   readonly degraded: number;
 }
 
-/** More than half of the voters are on stores that are up. In a joint consensus, both of the old and of the new ones. */
+/**
+ * Returns true if more than half of the voters are up. In joint consensus, that must hold for the old and the new
+ * voters.
+ */
 export function hasMajority({ peers }: Region, isUp: (storeId: number) => boolean): boolean {
   let oldLead = 0;
   let newLead = 0;
@@ -65,12 +68,12 @@ export function hasMajority({ peers }: Region, isUp: (storeId: number) => boolea
   return oldLead > 0 && newLead > 0;
 }
 
-/** No voter with data has a disk left. */
+/** Returns true if the disks of all voters that hold data are gone. */
 export function isLost({ peers }: Region, isGone: (storeId: number) => boolean): boolean {
   return peers.every((peer) => isLearner(peer) || peer.isWitness || isGone(peer.storeId));
 }
 
-/** After the elections. `isGone`: whether the disk of a store, by its id, is gone for good. */
+/** Returns the outage after the elections. `isGone` returns true for the id of a store whose disk is permanently lost. */
 export function outageOf(world: World, isGone: (storeId: number) => boolean): Outage {
   let [noQuorum, lost, degraded] = [0, 0, 0];
   for (const region of world.regions) {
@@ -81,12 +84,12 @@ export function outageOf(world: World, isGone: (storeId: number) => boolean): Ou
     } else if (world.copiesOf(region) < region.peers.length) degraded += weight;
   }
   const all = world.totalWeight || 1;
-  // Sums of fractions are not exact.
+  // Round up to 1, because sums of fractions are not exact.
   const share = (part: number) => (part > all * (1 - 1e-9) ? 1 : part / all);
   return { noQuorum: share(noQuorum), lost: share(lost), degraded: share(degraded) };
 }
 
-/** Leaders tell PD of the peers that have been silent for `afterMs`, and of no others. Returns the Regions concerned. */
+/** Reports to PD exactly the peers that have been silent for `afterMs`, as leaders do. Returns the affected Regions' ids. */
 export function reportDown(world: World, afterMs: number): readonly number[] {
   const ids: number[] = [];
   for (const region of world.regions) {

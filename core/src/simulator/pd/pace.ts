@@ -1,6 +1,6 @@
 /**
- * How fast PD and TiKV move copies: store limits, operators that run at once, and the bandwidth of snapshots. A played
- * copy stands for several, and takes as long as all of them.
+ * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. A
+ * simulated copy represents several real copies, and takes as long as all of them.
  */
 
 import {
@@ -15,13 +15,13 @@ import type { LimitKind } from '../../model/description/settings/store-limits';
 import type { DescribedStore } from '../../model/description/stores';
 import { type Size, usualSize } from './holdings';
 
-/** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */
+/** The time of the heartbeats between an operator's steps. It is our estimate from PD's push intervals. */
 const operatorMs = 1000;
 
-/** Slices in which a store takes as many copies as it has: more tell little more. */
+/** The most time slices in which a store receives as many copies as it holds. More slices add little accuracy. */
 const slicesMost = 100;
 
-/** When a copy is on its way. Times in ms from the failure. */
+/** The interval in which a copy is transferred, in ms from the failure. */
 export interface Trip {
   readonly fromMs: number;
   readonly toMs: number;
@@ -29,49 +29,49 @@ export interface Trip {
 
 export type Kind = 'replica' | 'region';
 
-/** The stores of one operator, by their places; -1 where it has none. */
+/** The stores of one operator, as store indexes. -1 means that the operator has no such store. */
 export interface Move {
   readonly kind: Kind;
   /** The leader, which sends the snapshot. */
   readonly sender: number;
-  /** The store that gets a copy, and the one that gives one up. */
+  /** The store that receives a copy (`target`), and the store that gives one up (`source`). */
   readonly target: number;
   readonly source: number;
   readonly size: Size;
 }
 
-/** What moves wait for: a setting with its value, and on how many stores it counts. */
+/** A bottleneck of moves: a setting, its value, and the number of stores on which it applies. */
 export interface Limit {
   readonly name: 'add-peer' | 'remove-peer' | 'snapshots' | `${Kind}-schedule-limit`;
-  /** Peers a minute, bytes a second, or operators at once. */
+  /** The value in peers per minute, bytes per second, or concurrent operators. */
   readonly value: number;
   readonly stores: number;
 }
 
-/** What decides when operators run. Stores go by their places. */
+/** Decides when operators run. Stores are identified by their index. */
 export interface Timing {
-  /** A moment, or a slice of time, for which limits are open anew. */
+  /** Starts a new time slice, which renews the limits. */
   open(nowMs: number): void;
-  /** Whether a store takes one more copy now. */
+  /** Returns true if a store can receive one more copy now. */
   hasRoom(storeIndex: number): boolean;
-  /** Whether one more copy may leave a store now. */
+  /** Returns true if one more copy may leave a store now. */
   canGive(storeIndex: number): boolean;
   canRun(kind: Kind): boolean;
   move(move: Move): Trip;
-  /** Regions in a row that no store can take at the moment: the slice ends with them. */
+  /** The number of consecutive blocked Regions after which the slice ends. */
   readonly missesMost: number;
 }
 
-/** Turns in which a store takes as many copies as it has. It passes the low-space line by no more than one turn brings. */
+/** The number of turns in which a store receives as many copies as it holds. It overshoots low space by at most one turn. */
 const turnsMost = 40;
 
-/** Where only the outcome counts. Stores take turns all the same, as limits make them: else one would get all copies. */
+/** A timing without time, for when only the outcome matters. Stores still take turns, or one would receive all copies. */
 export class InTurns implements Timing {
   readonly missesMost = 4;
   private readonly taken = new Map<number, number>();
   private readonly takesMost: number;
 
-  /** `copies`: of all stores. */
+  /** `copies` is the total over all stores. */
   constructor({ stores }: Description, copies: number) {
     this.takesMost = Math.max(1, Math.floor(copies / Math.max(1, stores.length) / turnsMost));
   }
@@ -98,29 +98,29 @@ export class InTurns implements Timing {
   }
 }
 
-/** Of any Region that is not small. */
+/** The relative cost of removing a peer from a down store, for any Region that is not small. */
 const downStoreCost = removalCost(96, true) / limitCost(96);
 
 export class Pace implements Timing {
   readonly missesMost = 200;
-  /** Stores that are scaled in: PD lifts their limit for copies that leave. */
+  /** The stores that are being scaled in. PD lifts their `remove-peer` limit. */
   readonly drained: Set<number>;
-  /** Within a slice of time each store takes some copies. */
+  /** The length of a time slice, in which each store receives a few copies. */
   sliceMs = 1;
-  /** Moves that began although a store's limit was used up; an invariant of every play says that there are none. */
+  /** The number of moves that began although a store's limit was used up. An invariant requires it to be 0. */
   overruns = 0;
-  /** By place: the bytes a second that writes leave of a disk for snapshots. */
+  /** For each store index, the disk bandwidth that writes leave for snapshots. */
   readonly spareBytesPerSecond: Float64Array;
   private readonly down: Set<number>;
-  /** When each store can take the next copy, give one up, and send one. */
+  /** The earliest times at which each store can receive, give up and send its next copy. */
   private readonly takes: Float64Array;
   private readonly gives: Float64Array;
   private readonly sends: Float64Array;
-  /** When PD can run the next operator of a kind. */
+  /** The earliest time at which PD can run the next operator of each kind. */
   private readonly runs = { replica: 0, region: 0 };
-  /** Peers a minute of each store. */
+  /** The limits of each store, in peers per minute. */
   private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
-  /** Set in the constructor, for the same reason as the time of `World`. */
+  /** Set in the constructor, so that V8 does not treat the field as an int32 (see `timeMs` in `World`). */
   private nowMs: number;
   private endMs: number;
 
@@ -141,7 +141,7 @@ export class Pace implements Timing {
     this.configure(cluster);
   }
 
-  /** The limits of this description count from now on. */
+  /** Applies the limits of this description from now on. */
   configure(cluster: Description): void {
     const { stores, storeLimits, data } = cluster;
     this.cluster = cluster;
@@ -158,7 +158,7 @@ export class Pace implements Timing {
     this.sliceMs = Math.ceil(Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(held / slicesMost))));
   }
 
-  /** A copy on a store that is down costs a fifth of its limit. */
+  /** Marks a store as down or up. Removing a copy from a down store costs only a fifth as much of its limit. */
   setDown(storeIndex: number, isDown: boolean): void {
     if (isDown) this.down.add(storeIndex);
     else this.down.delete(storeIndex);
@@ -174,7 +174,7 @@ export class Pace implements Timing {
     }
   }
 
-  /** Opens all limits: whoever asks PD now learns what is in its way for good. */
+  /** Lifts all limits, so that PD's checkers report only permanent obstacles. */
   lift(): void {
     this.endMs = Number.POSITIVE_INFINITY;
   }
@@ -191,7 +191,7 @@ export class Pace implements Timing {
     return this.runs[kind] < this.endMs;
   }
 
-  /** When an operator begins, and when it is done. Each limit has its own clock: waiting for one does not use up the others. */
+  /** Schedules a move and returns its start and end. Each limit has its own clock, so waiting for one spares the others. */
   move({ kind, sender, target, source, size }: Move): Trip {
     if (!this.hasRoom(target) || !this.canGive(source)) this.overruns++;
     const givenMs = this.gives[source] ?? this.nowMs;
@@ -204,13 +204,13 @@ export class Pace implements Timing {
     return { fromMs, toMs: fromMs + this.copyMsAt(target) * size.bytes + operatorMs };
   }
 
-  /** Whether a limit is used up for now: what waits for it will be helped later. */
+  /** True if a limit is used up for this slice, so that blocked moves can still run later. */
   get isUsedUp(): boolean {
     const isFull = (_: number, storeIndex: number) => !this.hasRoom(storeIndex) || !this.canGive(storeIndex);
     return !this.canRun('replica') || !this.canRun('region') || this.takes.some(isFull);
   }
 
-  /** The limit that these moves keep busy for the longest time. */
+  /** Returns the limit that these moves keep busy for the longest time. */
   limitOf(moves: readonly Move[]): Limit | undefined {
     const copies = moves.filter(({ target }) => target >= 0);
     const byStore = (name: Limit['name'], end: 'target' | 'source' | 'sender') => {
@@ -219,7 +219,7 @@ export class Pace implements Timing {
       for (const { [end]: place, size } of name === 'remove-peer' ? moves : copies)
         if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + (isRate ? size.regions : size.bytes));
       const most = Math.max(...counts.values());
-      // Balancing touches other stores too, a little.
+      // Count only the busy stores, because balancing also moves a few copies on others.
       const stores = [...counts.values()].filter((count) => count > most / 4).length;
       return [...counts].map(([storeIndex, count]) => ({
         limit: {

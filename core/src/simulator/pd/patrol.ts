@@ -1,4 +1,4 @@
-/** PD's checkers over the Regions that may want something, as fast as limits and disks allow. */
+/** Runs PD's checkers over the Regions that may need repair, as fast as the limits and the disks allow. */
 
 import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
@@ -13,13 +13,13 @@ import { hasTarget } from './has-target';
 import type { Kind, Move, Timing, Trip } from './pace';
 import type { World } from './world';
 
-/** A Region that needs more operators in a row is caught between two decisions. */
+/** The most operators for one Region. A Region that needs more is oscillating between two decisions. */
 const operatorsMost = 40;
 
-/** Regions looked at in a step. */
+/** The number of Regions that are checked between two yields. */
 const looksAtOnce = 64;
 
-/** Merges are simulated apart, so their limit counts as used up. */
+/** Merges are simulated separately, so their limit counts as used up. */
 const running = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
 const neighbours = { previous: undefined, next: undefined };
 const memory = { merge: { recentlySplit: new Set<number>(), runningMs: 0 } };
@@ -30,14 +30,14 @@ const withoutLimits = remembered((view: ClusterView) => {
 });
 
 export class Patrol {
-  /** Ids of Regions to look at, and of those for which no store would do. */
+  /** The ids of the Regions to check (`waiting`), and of those for which no store is suitable (`stuck`). */
   private waiting: number[] = [];
   private stuck: number[] = [];
   private readonly operators = new Map<number, number>();
   private isSurveying = false;
-  /** Regions that wanted nothing, since the stores or their limits last changed. */
+  /** A cache of the Regions that needed nothing. It is cleared when the stores or their limits change. */
   private readonly well = new AlikeRegions();
-  /** How often chance has decided. */
+  /** The number of random choices so far. A result that depended on one is not cached. */
   private draws = 0;
   private readonly draw: Choose = (equals) => {
     if (equals.length > 1) this.draws++;
@@ -48,11 +48,11 @@ export class Patrol {
     private readonly world: World,
     private readonly pace: Timing,
     private readonly choose: Choose,
-    /** Told of each operator that ran. */
+    /** Called for each operator that ran. */
     private readonly note: (before: Region, done: Done) => void = () => {},
   ) {}
 
-  /** Regions that are still to be looked at. */
+  /** The number of Regions that are still to be checked. */
   get left(): number {
     return this.waiting.length;
   }
@@ -66,13 +66,13 @@ export class Patrol {
     for (const id of ids) if (!known.has(id)) this.waiting.push(id);
   }
 
-  /** What was in the way may be gone: all that were stuck are looked at again. */
+  /** Queues the stuck Regions again, because their obstacle may be gone. */
   retry(): void {
     this.enlist(this.stuck);
     this.stuck = [];
   }
 
-  /** Stores or rules have changed: every Region is looked at, also for a better place. */
+  /** Queues every Region after a change of stores or rules, also to look for better locations. */
   survey(): void {
     this.isSurveying = true;
     this.stuck = [];
@@ -80,7 +80,7 @@ export class Patrol {
     this.enlist(this.world.regions.map(({ id }) => id));
   }
 
-  /** Looks at Regions until the slice of time is used up. Whether an operator ran. Each step tells how many Regions are left. */
+  /** Checks Regions until the time slice is used up. Yields the number left, and returns true if an operator ran. */
   *running(): Generator<number, boolean> {
     const { missesMost } = this.pace;
     const later: number[] = [];
@@ -103,13 +103,13 @@ export class Patrol {
     return ran;
   }
 
-  /** Nothing will change that lets the rest be helped. */
+  /** Marks the waiting Regions as stuck, because nothing will change that could help them. */
   giveUp(): void {
     this.stuck.push(...this.waiting);
     this.waiting = [];
   }
 
-  /** Looks at Regions until none is left that could be helped. */
+  /** Checks Regions until no more can be repaired. */
   finish(): void {
     do {
       this.pace.open(this.world.nowMs);
@@ -126,7 +126,7 @@ export class Patrol {
     const [operator] = operators;
     if (operator === undefined) {
       if (waiting !== undefined) return waiting === 'temporary' ? 'later' : 'stuck';
-      // PD says nothing of a better place whose store is at its limit: its next patrol finds it.
+      // PD does not report a better location whose store is at its limit, but its next patrol finds it.
       if (this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0)
         return 'later';
       if (this.draws === draws) this.well.add(region);
@@ -147,12 +147,12 @@ export class Patrol {
   }
 }
 
-/** What an operator did to a Region, and when. */
+/** A completed operator: its move, its times, and the resulting Region. */
 export interface Done extends Move, Trip {
   readonly after: Region;
 }
 
-/** Does all steps of an operator at once, and counts its time. Nothing where the limit of one of its stores is used up. */
+/** Applies all steps of an operator at once and schedules its time. Returns undefined if a store's limit is used up. */
 export function run(
   world: World,
   pace: Timing,

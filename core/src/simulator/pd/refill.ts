@@ -1,4 +1,4 @@
-/** Whether the copies that a failure takes find room elsewhere: PD's checkers place them one by one, however long it takes. */
+/** Finds out whether the copies lost in a failure fit on other stores, by running PD's checkers without a time limit. */
 
 import { randomStream } from '../../base/random';
 import { toEnd } from '../../base/steps';
@@ -13,21 +13,21 @@ import { Patrol } from './patrol';
 import { togetherShare } from './together';
 import { World } from './world';
 
-/** What the repair leaves of the Regions that were asked about. */
+/** The state of the requested Regions after the repair. */
 export interface Shortfall {
   readonly world: World;
-  /** Regions that keep their quorum and have fewer copies than before. */
+  /** The Regions that keep their quorum but have fewer copies than before. */
   readonly lacking: readonly Region[];
   readonly regions: number;
-  /** The share of the Regions that have come to have several copies on one machine. */
+  /** The increase in the share of Regions that have several copies on one machine. */
   readonly together: number;
 }
 
-/** Turns of balancing: after these disks are as even as they get. */
+/** The most turns of balancing. After these, the disks are as even as they will get. */
 const balancingMost = 40;
 
 export class Refill {
-  /** Without a layout, the usual sample is laid out for the first play. */
+  /** Without a given layout, the usual sample is built on first use. */
   constructor(
     private readonly cluster: Description,
     private readonly given?: Layout,
@@ -37,7 +37,7 @@ export class Refill {
     return this.given ?? toEnd(usualLayout(this.cluster));
   }
 
-  /** `failed`: places of the stores; `classes`: those of the data that are asked about, as indexes. */
+  /** Simulates the repair after the stores at the indexes `failed` are lost. Reports only on the given classes of data. */
   after(failed: readonly number[], classes: ReadonlySet<number>): Shortfall {
     const { cluster, layout } = this;
     const turns = new InTurns(cluster, layout.regions.length * 3);
@@ -51,14 +51,14 @@ export class Refill {
     world.hear(downMs);
     const patrol = new Patrol(world, turns, choose);
     patrol.enlist(reportDown(world, downMs));
-    // A store that is taken out gives its copies away meanwhile.
+    // A store that is being removed is drained at the same time.
     if (cluster.stores.some(({ state }) => state === 'Offline'))
       patrol.enlist(world.regions.map(({ id }) => id));
     patrol.finish();
     const isShort = (region: Region) =>
       region.leader !== null && world.copiesOf(region) < (wanted[region.id - 1] ?? 0);
     const balances = cluster.schedulers.running.some(({ type }) => type === 'balance-region');
-    // Some copies may be on few stores only: what balancing takes off these makes room for them.
+    // Some copies are allowed on only a few stores. Balancing may move other copies off those stores and make room.
     for (let turn = 0; balances && turn < balancingMost && hasFullDisk(world); turn++) {
       if (!world.regions.some(isShort)) break;
       turns.open();
@@ -80,7 +80,7 @@ function hasFullDisk(world: World): boolean {
   return world.alive.some((isUp, storeIndex) => isUp === 1 && world.isFull(storeIndex));
 }
 
-/** The Regions that `survive` repairs, in steps of some milliseconds. They are kept with the description. */
+/** Returns the layout that `survive` repairs. Yields every few milliseconds, and caches it for the description. */
 export function usualLayout(cluster: Description): Generator<void, Layout> {
   return layingOut(cluster, sampleSize(cluster.stores.length));
 }

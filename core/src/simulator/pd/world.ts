@@ -1,4 +1,4 @@
-/** The cluster as PD sees it during a simulation: its Regions, and what its stores hold. */
+/** Holds the cluster as PD sees it during a simulation: its Regions, and what its stores hold. */
 
 import { groupBy } from '../../base/collections/maps';
 import { assumedFill } from '../../base/facts/assumed-fill';
@@ -19,46 +19,49 @@ import { LimitRoom } from './limit-room';
 import { firstMoment, type Moment, momentAfter } from './moment';
 import type { Move, Timing } from './pace';
 
-/** Stores go by their index in the description. A sampled Region stands for several, and is as large as all of them. */
+/** A store's "place" is its index in the description. A sampled Region represents several, and has their total size. */
 export class World {
-  /** By id, from 1 on. */
+  /** The Regions. The one with id `n` is at index `n - 1`. */
   readonly regions: Region[];
-  /** Regions of the cluster that each stands for. */
+  /** The number of real Regions that each simulated Region initially represents. */
   readonly weight: number;
   /** 1 for each store that is up. */
   readonly alive: Uint8Array;
   /** The sum of `weightOf` over all Regions. */
   totalWeight: number;
-  /** The size of the Regions by which PD balances, as `Size.bytes`. */
+  /** The typical Region size that PD balances with, in the unit of `Size.bytes`. */
   grain = 1;
-  /** Ids of the Regions that the balancers leave to the hot-region scheduler. */
+  /** The ids of the Regions that the balancers leave to the hot-region scheduler. */
   hotRegions: ReadonlySet<number> = new Set();
-  /** By store index: bytes that a store has besides its copies, or has not yet of them. PD sees a change with `renewStores`. */
+  /** Each store's bytes besides its copies; negative if data has not arrived yet. PD sees changes after `renewStores`. */
   readonly extraBytes: Float64Array;
   readonly sizeMib: number;
   private readonly sizes: Size[];
-  /** By id: what a Region counts in shares beyond its size. */
+  /** For each Region id, the difference between its weight in shares and its size. */
   private readonly corrections = new Map<number, number>();
   private readonly held: readonly Held[];
   private readonly heldBy = (storeId: number) => this.held[this.place(storeId)];
   private atStart: readonly Held[];
-  /** By the id of a store. */
+  /** The index of each store, by store id. */
   private readonly placeOf: number[] = [];
-  /** The stores on the disk of each. */
+  /** For each store, the indexes of all stores on the same disk. */
   private readonly onDisk: readonly (readonly number[])[];
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
   private readonly changed = new Set<number>();
-  /** By store index: what a dump shows on the disk besides the stores' data. */
+  /** For each store, the bytes that a dump shows on its disk besides the stores' data. */
   readonly otherBytes: readonly number[];
-  /** Bytes that something else than the store has put on its disk. */
+  /** For each store, the bytes with which a simulated failure has filled its disk. */
   private readonly foreignBytes = new Map<number, number>();
   private view: ClusterView;
-  /** Set in the constructor: V8 takes a field that starts as 0 for an int32, and compiles all anew after 25 days of ms. */
+  /**
+   * Set in the constructor: V8 treats a field initialised to 0 as an int32, and would deoptimise after 25 simulated
+   * days.
+   */
   private timeMs: number;
   private index: DrawnRegions | undefined;
 
-  /** Without `limits` every store takes and gives any number of copies. */
+  /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
     private cluster: Description,
     { regions, weight }: Layout,
@@ -93,24 +96,24 @@ export class World {
     this.view = this.viewNow();
   }
 
-  /** What PD knows since stores last told it: it hears of them every ten seconds. */
+  /** PD's view as of the last store heartbeats, which arrive every ten seconds. */
   get now(): ClusterView {
     return this.view;
   }
 
-  /** Milliseconds from the start of the simulation. */
+  /** The time in ms since the start of the simulation. */
   get nowMs(): number {
     return this.timeMs;
   }
 
-  /** PD hears of all stores that are up. Its clock stands still: what grows is how long the others have been silent. */
+  /** Advances the time and updates PD's view. The view's clock is fixed, so silent stores' last heartbeats move back. */
   hear(timeMs: number = this.timeMs): void {
     this.timeMs = timeMs;
     for (const storeIndex of this.silentSinceMs.keys()) this.changed.add(storeIndex);
     if (this.changed.size > 0) this.view = this.viewNow();
   }
 
-  /** The store limits have changed. Checkers remember their targets for each view, so they need a new one. */
+  /** Creates a new view after the store limits change, because the checkers cache their targets for each view. */
   renewLimits(): void {
     this.view = this.viewNow();
   }
@@ -123,7 +126,7 @@ export class World {
     return this.alive[this.place(storeId)] === 1;
   }
 
-  /** The store goes silent, or is heard of again. */
+  /** Marks a store as up or as silent. */
   switch(storeIndex: number, isUp: boolean): void {
     this.alive[storeIndex] = isUp ? 1 : 0;
     if (isUp) this.silentSinceMs.delete(storeIndex);
@@ -131,12 +134,12 @@ export class World {
     this.changed.add(storeIndex);
   }
 
-  /** For how long a store, by its id, has been silent. */
+  /** Returns how long the store with this id has been silent. */
   silentMs(storeId: number): number {
     return this.timeMs - (this.silentSinceMs.get(this.place(storeId)) ?? this.timeMs);
   }
 
-  /** What an operator or a scheduler changes of a store in PD. */
+  /** Changes fields of PD's record of a store, as an administrator or a scheduler does. */
   change(storeIndex: number, part: Partial<Store>): void {
     const store = this.stores[storeIndex];
     if (store !== undefined) this.stores[storeIndex] = { ...store, ...part };
@@ -144,14 +147,14 @@ export class World {
     this.hear();
   }
 
-  /** Something else takes all free space of the store's disk, or gives it back. */
+  /** Fills the free space of a store's disk with foreign data, or frees it again. */
   fillDisk(storeIndex: number, isFull: boolean): void {
     const taken = (this.foreignBytes.get(storeIndex) ?? 0) + (this.stores[storeIndex]?.availableBytes ?? 0);
     this.foreignBytes.set(storeIndex, isFull ? taken : 0);
     this.change(storeIndex, {});
   }
 
-  /** Other settings, rules, labels and disks for the same stores. */
+  /** Applies new settings, rules, labels and disks to the same stores. */
   configure(cluster: Description): void {
     this.cluster = cluster;
     for (const [storeIndex, { store }] of cluster.stores.entries()) {
@@ -159,7 +162,7 @@ export class World {
     }
   }
 
-  /** Played copies on a store. */
+  /** Returns the number of simulated copies on a store. */
   peersOn(storeIndex: number): number {
     return this.held[storeIndex]?.peers ?? 0;
   }
@@ -168,7 +171,7 @@ export class World {
     return this.held[storeIndex]?.leaders ?? 0;
   }
 
-  /** Where no disk is known, one is assumed for the figures. */
+  /** Returns the capacity of a store's disk, or an assumed capacity if it is unknown. */
   capacityOf(storeIndex: number): number {
     return (
       this.stores[storeIndex]?.capacityBytes ||
@@ -176,14 +179,14 @@ export class World {
     );
   }
 
-  /** Bytes that these moves bring to their targets. */
+  /** Returns the bytes that these moves bring to their targets. */
   bytesOf(moves: readonly Pick<Move, 'target' | 'size'>[]): number {
     return Math.round(
       moves.reduce((sum, { target, size }) => sum + this.copyBytesAt(target) * size.bytes, 0),
     );
   }
 
-  /** Copies of the cluster's Regions that these moves stand for. */
+  /** Returns the number of real copies that these moves represent. */
   regionsOf(moves: readonly Pick<Move, 'size'>[]): number {
     return moves.reduce((sum, { size }) => sum + size.regions, 0) * this.weight;
   }
@@ -192,12 +195,12 @@ export class World {
     return this.sizes[id - 1] ?? usualSize;
   }
 
-  /** How much a Region counts in shares of `totalWeight`. */
+  /** Returns a Region's weight. Divided by `totalWeight`, it is the Region's share. */
   weightOf(id: number): number {
     return Math.max(0, this.sizeOf(id).regions + (this.corrections.get(id) ?? 0));
   }
 
-  /** Sets `weightOf`, and leaves the Region's size as it is. The caller keeps the sum of all weights. */
+  /** Sets a Region's weight without changing its size. The caller must keep the sum of all weights constant. */
   reweigh(id: number, weight: number): void {
     const region = this.regions[id - 1];
     if (region === undefined) return;
@@ -206,32 +209,32 @@ export class World {
     this.count(region, 1);
   }
 
-  /** Regions of the cluster that a simulated one stands for, the mean. */
+  /** The mean number of real Regions that a simulated Region represents. */
   get meanWeight(): number {
     return this.weight * (this.totalWeight / this.regions.length || 1);
   }
 
-  /** The simulated copies on a store, in copies of the usual size. */
+  /** Returns the amount of simulated copies on a store, in copies of the usual size. */
   copiesOn(storeIndex: number): number {
     return this.held[storeIndex]?.bytes ?? 0;
   }
 
-  /** Bytes that they take of its disk. */
+  /** Returns the bytes that a store's copies take on its disk. */
   copiesBytesOn(storeIndex: number): number {
     return this.copiesOn(storeIndex) * this.diskBytesAt(storeIndex);
   }
 
-  /** Of a simulated copy of the usual size. */
+  /** Returns the bytes of a simulated copy of the usual size on a store. */
   copyBytesAt(storeIndex: number): number {
     return copyBytesOn(this.cluster.data, this.cluster.stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
   }
 
-  /** What such a copy takes of the store's disk. A Write Node keeps its copies in S3. */
+  /** Returns the disk space of a simulated copy of the usual size. It is 0 on a Write Node, which keeps copies in S3. */
   diskBytesAt(storeIndex: number): number {
     return this.cluster.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
   }
 
-  /** Bytes of the store's data, and of whatever else has filled its disk. */
+  /** Returns the bytes of a store's data and of everything else on its disk. */
   takenBytes(storeIndex: number): number {
     return (
       this.momentOf(storeIndex).usedBytes +
@@ -240,12 +243,12 @@ export class World {
     );
   }
 
-  /** The same as a share of the disk. */
+  /** Returns `takenBytes` as a share of the disk. */
   usedShare(storeIndex: number): number {
     return this.takenBytes(storeIndex) / this.capacityOf(storeIndex);
   }
 
-  /** The disk as PD last heard of it. */
+  /** Returns a store's disk as of its last heartbeat. */
   diskOf(storeIndex: number): Pick<Store, 'capacityBytes' | 'availableBytes'> {
     return {
       capacityBytes: this.capacityOf(storeIndex),
@@ -253,14 +256,14 @@ export class World {
     };
   }
 
-  /** The Regions by store, as PD's schedulers draw them. */
+  /** Returns the index from which PD's schedulers draw the Regions of a store. */
   drawn(choose: Choose): DrawnRegions {
-    // The index keeps its list: one that changes under it would hide what a Region was before.
+    // The index needs its own copy of the list, because `replace` reads the previous version of a Region.
     this.index ??= new DrawnRegions([...this.regions], choose);
     return this.index;
   }
 
-  /** Puts what became of a Region in its place. */
+  /** Replaces the Region that has the same id. */
   put(region: Region): void {
     const before = this.regions[region.id - 1];
     if (before === undefined) return;
@@ -270,7 +273,7 @@ export class World {
     this.index?.replace(before, region);
   }
 
-  /** A Region has grown, shrunk, split or merged. PD sees it in the stores with `renewStores`. */
+  /** Sets a Region's size after growth, a split or a merge. PD sees the change in the stores after `renewStores`. */
   resize(id: number, size: Size): void {
     const [region, before] = [this.regions[id - 1], this.sizeOf(id)];
     if (region === undefined) return;
@@ -278,12 +281,12 @@ export class World {
     this.totalWeight += size.regions - before.regions;
     this.sizes[id - 1] = size;
     const sizeMib = Math.max(1, size.bytes * this.sizeMib);
-    // PD's sizes are estimates too, and a new record of a Region is costly.
+    // Skip small changes: PD's sizes are estimates too, and replacing a Region is expensive.
     if (Math.abs(sizeMib - region.approximateSizeMib) > region.approximateSizeMib / 5)
       this.put(revised(region, { approximateSizeMib: sizeMib }));
   }
 
-  /** A Region of no size on the stores of another. Returns its id. */
+  /** Adds an empty Region on the same stores as its parent, and returns its id. */
   splitOff(parentId: number): number {
     const parent = this.regions[parentId - 1];
     if (parent === undefined) throw new RangeError(`no Region ${parentId}`);
@@ -295,18 +298,18 @@ export class World {
     return region.id;
   }
 
-  /** PD hears of every store anew. */
+  /** Updates PD's record of every store. */
   renewStores(): void {
     for (const storeIndex of this.stores.keys()) this.changed.add(storeIndex);
     this.hear();
   }
 
-  /** What the stores hold now is what a dump has counted. */
+  /** Makes the stores' current holdings the baseline that corresponds to the counts of a dump. */
   countFromNow(): void {
     this.atStart = this.held.map((held) => ({ ...held }));
   }
 
-  /** Bytes that are free on the store's disk now; below 0 where its data does not fit. */
+  /** Returns the free bytes on a store's disk. The result is negative if the data does not fit. */
   freeBytes(storeIndex: number): number {
     const store = this.cluster.stores[storeIndex]?.store;
     const isCounted = this.cluster.dumps.includes('store');
@@ -327,14 +330,14 @@ export class World {
     return Math.max(kept, this.momentOf(storeIndex).usedBytes);
   }
 
-  /** Copies on stores that are up. */
+  /** Returns the number of a Region's copies on stores that are up. */
   copiesOf({ peers }: Region): number {
     let copies = 0;
     for (const { storeId } of peers) if (this.isUp(storeId)) copies++;
     return copies;
   }
 
-  /** What PD counted in a dump, else what was placed, and what has changed since. */
+  /** Returns a store's current figures: those of a dump or of the initial placement, plus the changes since. */
   momentOf(storeIndex: number): Moment {
     const held = this.held[storeIndex];
     const before = this.atStart[storeIndex];
@@ -345,7 +348,7 @@ export class World {
     return momentAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
   }
 
-  /** Beyond the line from which on PD puts nothing more there. */
+  /** Returns true if a store is beyond the low-space threshold, so that PD places nothing more on it. */
   isFull(storeIndex: number): boolean {
     const store = this.stores[storeIndex];
     if (store === undefined) return false;
@@ -356,7 +359,7 @@ export class World {
   private count(region: Region, by: 1 | -1): void {
     const { regions, bytes } = this.sizeOf(region.id);
     hold(this.heldBy, region, by, by * regions, by * bytes);
-    // The leaders of all stores add up to the Regions that are available.
+    // Include the correction, so that the leaders of all stores add up to the available Regions.
     const leading = region.leader === null ? undefined : this.heldBy(region.leader.storeId);
     if (leading !== undefined) leading.leaderRegions += by * (this.corrections.get(region.id) ?? 0);
     for (const { storeId } of region.peers)

@@ -1,4 +1,4 @@
-/** A placement that the cluster has and its sample lacks. */
+/** Constructs a Region with a placement that exists in the cluster but is too rare to be in the sample. */
 
 import type { ClusterView } from '../../../engines/placement/model/cluster-view';
 import { isLearner, type Peer, type Region } from '../../../engines/placement/model/region';
@@ -6,8 +6,9 @@ import type { Store } from '../../../engines/placement/model/store';
 import { labelValue } from '../../../engines/placement/store/label';
 
 /**
- * Takes the Region with the most voters on the `failed` stores, and moves more of them there until `isDone`. Each goes
- * to the store with the most equal labels, so that the Region keeps its rules. Undefined if the stores are too few.
+ * Takes the Region with the most voters on the `failed` stores, and moves more voters there until `isDone`. Each
+ * voter moves to the store with the most equal labels, so that the Region keeps its rules. Returns undefined if there
+ * are too few stores.
  */
 export function rareRegion(
   view: ClusterView,
@@ -35,7 +36,7 @@ function equalLabels(one: Store | undefined, other: Store): number {
   return one?.labels.filter(({ key, value }) => labelValue(other, key) === value).length ?? 0;
 }
 
-/** The first with the highest score. */
+/** Returns the first item with the highest score. */
 function best<T>(items: readonly T[], score: (item: T) => number): T | undefined {
   const scores = items.map(score);
   return items[scores.indexOf(scores.reduce((most, one) => Math.max(most, one), Number.NEGATIVE_INFINITY))];

@@ -1,4 +1,7 @@
-/** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
+/**
+ * Builds the "layout", the Regions that a simulation starts from: those of a dump, or else a sample of each class of
+ * data.
+ */
 
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
@@ -16,18 +19,18 @@ import { type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
   readonly regions: readonly Region[];
-  /** Regions of the cluster that each stands for, 1 where all are there. */
+  /** The number of real Regions that each represents. 1 if the layout has all Regions. */
   readonly weight: number;
-  /** The class of data of each, as an index into those of the description; 0 where a dump does not tell them apart. */
+  /** The index of each Region's class of data in the description. Always 0 for a dump, which has no classes. */
   readonly classes: Uint8Array;
-  /** PD's books have them; they are no sample. */
+  /** True if the Regions come from a dump instead of a generated sample. */
   readonly isDumped: boolean;
 }
 
 /** With 16 Regions a store, a repair ends within 4 % of the time that all Regions give. With 8 it ends 8 % early. */
 const sample = { perStore: 16, least: 512, most: 8192 };
 
-/** How many Regions stand for those of a cluster with so many stores. Equal stores lead equally many. */
+/** Returns the size of the sample for a number of stores. It is a multiple of that number, so leaders can spread evenly. */
 export function sampleSize(stores: number): number {
   return Math.min(
     sample.most,
@@ -35,10 +38,10 @@ export function sampleSize(stores: number): number {
   );
 }
 
-/** `size`, `survive` and `simulate` ask for the same layout of a cluster. */
+/** A cache of layouts by size, because `size`, `survive` and `simulate` need the same layout of a cluster. */
 const layoutsOf = remembered((_: Description) => new Map<number, Layout>());
 
-/** About `most` Regions, numbered from 1, with at least one of each class. In steps of some milliseconds. */
+/** Returns about `most` Regions, numbered from 1, with at least one of each class. Yields every few milliseconds. */
 export function* layingOut(cluster: Description, most: number): Generator<void, Layout> {
   const count = Math.min(most, cluster.data.regions);
   const layout = layoutsOf(cluster).get(count) ?? (yield* newLayout(cluster, count));
@@ -63,12 +66,12 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
   let peerId = 0;
   let share = 0;
   for (const [index, own] of cluster.classes.entries()) {
-    // Rounded along the way, so that the parts add up.
+    // Round the cumulative shares, so that the parts add up to `count`.
     const before = Math.round(share * count);
     share += own.share;
     const part = Math.max(1, Math.round(share * count) - before);
     const rules = rulesInForce(cluster, own);
-    // TiFlash's replicas come on top of the bytes on TiKV.
+    // TiFlash's replicas add to the bytes on TiKV.
     const dataBytes = (empty.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
     const placed = yield* samplingOf(cluster.view.config, { ...empty, dataBytes }, rules, part);
     for (let row = 0; row < part; row++) {
@@ -79,7 +82,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
   return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };
 }
 
-/** TiKV's stores and bytes as `survive` has them, so that both samples fill the disks alike. TiFlash's stores are among them. */
+/** Returns all stores, with the TiKV stores and bytes that `survive` uses, so that both samples fill the disks equally. */
 function withTiflashStores(cluster: Description): EmptyStores {
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const [own, all] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
@@ -91,7 +94,10 @@ function withTiflashStores(cluster: Description): EmptyStores {
   return { ...own, stores, peers: all.peers };
 }
 
-/** Data whose rules give no store a voter has never moved: it is where the rules of the other data, or PD's own, put it. */
+/**
+ * Returns the rules that placed a class. If its own rules match no store for a voter, its data never moved, so the
+ * rules of the first class or PD's default rules apply.
+ */
 function rulesInForce({ classes, stores, view }: Description, own: DataClass): readonly Rule[] {
   const hasVoter = ({ rules }: DataClass) =>
     rules.some(
@@ -127,7 +133,7 @@ function regionOf(
     peers.push(peer);
     if (slot === leaders[row]) leader = peer;
   }
-  // Nobody may lead by rule: Raft elects a voter all the same.
+  // If the rules allow no leader, Raft still elects a voter.
   leader ??= peers.find(({ role, isWitness }) => role === 'voter' && !isWitness) ?? null;
   return {
     id,
@@ -142,7 +148,7 @@ function regionOf(
   };
 }
 
-/** The size of a Region to PD: before compression, the mean. */
+/** Returns the mean Region size in MiB as PD sees it, which is before compression. */
 export function regionMib({ stores, data, dumps }: Description): number {
   const total = (figure: (store: Store) => number) => sum(stores.map(({ store }) => figure(store)));
   const counted = dumps.includes('store') ? total(({ regionSizeMib }) => regionSizeMib) : 0;

@@ -1,6 +1,6 @@
 /**
- * Where the copies are that no dump lists: a sample of Regions for each class of data, placed and balanced by PD's rules.
- * `survive` counts the sample, and `simulate` starts from it.
+ * Samples the placement of copies if no dump lists them: Regions of each class of data, placed and balanced by PD's
+ * rules. `survive` counts in the sample, and `simulate` starts from it.
  */
 
 import { assumedFill } from '../../../base/facts/assumed-fill';
@@ -14,30 +14,30 @@ import { tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
 
-/** Where no disk is known any amount of data does: PD then counts Regions alone. */
+/** The disk size that is assumed if disks are unknown. Any value works, because PD then counts only Regions. */
 const anyDiskBytes = 1e12;
 
-/** What samples are made with. */
+/** The inputs of a sample. */
 export interface EmptyStores {
-  /** Up and without the data that is placed; their ids are their indexes plus 1. */
+  /** The stores, up and without the data to place. Each id is the store's index plus 1. */
   readonly stores: readonly Store[];
-  /** Of all copies. */
+  /** The total size of all copies. */
   readonly dataBytes: number;
-  /** `equal`: not all disks are known, and all count as equal; `assumed`: they are, but not how full they are. */
+  /** `equal`: some disks are unknown, so all count as equal. `assumed`: the disks are known, but their fill is not. */
   readonly disks: 'known' | 'equal' | 'assumed';
-  /** Copies that PD has counted on each, where dumps tell. */
+  /** The number of peers that PD counted on each store. Undefined without a dump. */
   readonly peers: readonly number[] | undefined;
-  /** Whether all data has the same rules on TiKV, so that `peers` describes each sample. */
+  /** True if all data has the same rules on TiKV, so that `peers` describes each sample. */
   readonly isAllData: boolean;
 }
 
-/** `described`: the stores that the data may be on. */
+/** Returns the inputs of a sample on the stores in `described`. */
 export function emptyStores(
   { data, dumps, classes }: Description,
   described: readonly DescribedStore[],
 ): EmptyStores {
   const known = described.map(({ store }) => store);
-  // Disks of which only some are known compare with nothing: then all count as equal.
+  // Known disks cannot be compared with unknown ones, so then all count as equal.
   const knowsDisks = known.every(({ capacityBytes }) => capacityBytes > 0);
   const usedBytes = knowsDisks && !data.isAssumed ? sum(known, (store) => store.usedBytes) : 0;
   const capacityBytes = sum(known, (store) => (knowsDisks ? store.capacityBytes : anyDiskBytes));
@@ -56,8 +56,8 @@ function sum(stores: readonly Store[], figure: (store: Store) => number): number
 }
 
 /**
- * Up and without data; what else is on the disk stays there. Disks that differ by a hundredth, or hold a little of
- * something else, count as alike: else no two stores of a dump were.
+ * Returns the store, up and without its data but with the other files on its disk. Capacity is rounded to two digits
+ * and other files to 5 %, because otherwise no two stores of a dump would count as equal.
  */
 function emptied(store: Store, id: number, knowsDisks: boolean): Store {
   const { labels, capacityBytes, availableBytes, usedBytes, regionWeight, leaderWeight } = store;
@@ -78,7 +78,7 @@ function emptied(store: Store, id: number, knowsDisks: boolean): Store {
 
 const seed = 1;
 
-/** Places `count` Regions under these rules, in steps of some milliseconds. */
+/** Places `count` Regions under these rules. Yields every few milliseconds. */
 export function samplingOf(
   config: Config,
   { stores, dataBytes, peers, isAllData }: Omit<EmptyStores, 'disks'>,
