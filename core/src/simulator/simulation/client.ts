@@ -1,4 +1,4 @@
-/** What an application sees of a play: leaders, PD's timestamps, TiDB servers, lines and disks together. */
+/** Computes what an application sees during a simulation, from leaders, timestamps, TiDB servers, partitions and disks. */
 
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
@@ -12,36 +12,36 @@ import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
 import type { Period, Stage } from './stage';
 
-/** A share of the requests waits or fails from a moment on; when that ends is known within a range. */
+/** A period in which a share of the requests waits or fails. Its end is known only within a range. */
 interface Disturbance {
   readonly fromMs: number;
   readonly toMs: TimeRange;
   readonly share: number;
-  /** So long a request waits for its first answer, before its retries begin. */
+  /** The time that a request waits for its first response before it starts to retry. */
   readonly timeoutMs?: number;
 }
 
 const second = 1000;
 const never = Number.POSITIVE_INFINITY;
 
-/** Until the load balancer or the driver leaves a dead server out; its health checks decide, which no file tells. */
+/** The time until a load balancer or driver stops using a dead server. It depends on health checks that no file states. */
 const reconnect: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
 
-/** Processes start, and TiKV's stores refuse their vote for one election timeout: then all is as it was. */
+/** The time until restarted processes serve again, including the election timeout in which TiKV refuses to vote. */
 export const restart: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
 
-/** Requests that were waiting try again. */
+/** The time until waiting requests retry. */
 const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };
 
-/** With so many drawn retries, seeds differ by less than half a second of downtime. */
+/** The minimum number of sampled retries. With this many, seeds differ by less than half a second of downtime. */
 const retriesLeast = 600;
 
-/** Fewer disturbed requests than this are as before. */
+/** The share of disturbed requests up to which service counts as recovered. */
 const asBefore = 0.01;
 
 /**
- * Elections and retries that are under way at the end of the simulation are followed to their end. Disturbances
- * before `sinceMs` are left out.
+ * Returns the effect on clients, ignoring disturbances before `sinceMs`. Elections and retries that are still running
+ * when the simulation ends are followed to their end.
  */
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { periods, faults } = stage;
@@ -79,7 +79,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const remaining = errors.at(-1)?.share ?? 0;
   if (remaining > asBefore) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
   const slow = curveOf('high');
-  // In a large cluster one store has less than 1 % of the requests, and their owners still wait.
+  // Use a stricter threshold for the high end: in a large cluster, one store serves less than 1 % of the requests.
   const strict = Math.min(
     asBefore,
     remaining + slow.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
@@ -145,7 +145,7 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   return [...retried, ...corrections];
 }
 
-/** A share of each scene, and `tail` longer. The cluster finds a way around it `mostMs` after it began. */
+/** Returns a disturbance for each affected period, extended by `tail`. It ends after `mostMs` at most, by rerouting. */
 function whileLasting(
   periods: readonly Period[],
   shareOf: (period: Period) => number,
@@ -161,7 +161,7 @@ function whileLasting(
   });
 }
 
-/** TiDB servers that failed, and those that may have, since no file says where they are. */
+/** Returns the disturbances from TiDB servers that failed, or that may have failed because their location is unknown. */
 function lostServers({ faults, periods, script }: Stage): Disturbance[] {
   return faults.all.flatMap(({ failure, fromMs }) => {
     if (!silences(failure)) return [];
@@ -177,7 +177,7 @@ function lostServers({ faults, periods, script }: Stage): Disturbance[] {
   });
 }
 
-/** Every transaction needs a timestamp from PD's leader. */
+/** Returns the disturbances from losing PD's leader. They affect all requests, since every transaction needs a timestamp. */
 function withoutPdLeader(stage: Stage): Disturbance[] {
   return pdLosses(stage).map(({ fault: { fromMs }, waits }) => ({
     fromMs,

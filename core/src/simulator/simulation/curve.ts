@@ -1,4 +1,4 @@
-/** The world at one moment. Bytes a store, in the order of the stores; a share of the Regions. */
+/** The state at one moment: the share of under-replicated Regions, and the used bytes of each store. */
 export interface Sample {
   readonly tMs: number;
   readonly underReplicated: number;
@@ -10,8 +10,8 @@ type Timed<Figures> = Figures & { readonly tMs: number };
 const samplesMax = 160;
 
 /**
- * Keeps samples at even distances without knowing beforehand how long it will take: when there are too many, every other one goes
- * and the distance doubles.
+ * Records evenly spaced samples over a period of unknown length. When there are too many, it drops every other sample
+ * and doubles the spacing.
  */
 export class Curve<Figures> {
   private samples: Timed<Figures>[] = [];
@@ -20,14 +20,14 @@ export class Curve<Figures> {
   private nextMs = 0;
   private latestMs = 0;
 
-  /** A moment that every picture of it must have. */
+  /** Adds a sample that is never dropped. */
   pin(sample: Timed<Figures>): void {
     if (this.pinned.at(-1)?.tMs === sample.tMs) this.pinned.pop();
     this.pinned.push(sample);
     this.latestMs = Math.max(this.latestMs, sample.tMs);
   }
 
-  /** Asks for a sample only when one is due. */
+  /** Calls `take` and records the result only if a sample is due. */
   offer(tMs: number, take: () => Figures): void {
     if (tMs < this.nextMs) return;
     this.samples.push({ tMs, ...take() });
@@ -39,7 +39,7 @@ export class Curve<Figures> {
     this.nextMs = tMs + this.distanceMs;
   }
 
-  /** Something changes at `tMs` that was not known when the samples of later moments were taken. */
+  /** Applies `change` to the samples after `tMs`, for an event that was not known when they were taken. */
   amend(tMs: number, change: (sample: Timed<Figures>) => Figures): void {
     if (tMs >= this.latestMs) return;
     for (const samples of [this.samples, this.pinned]) {
@@ -48,7 +48,7 @@ export class Curve<Figures> {
     }
   }
 
-  /** The samples, with a last one at the end whether due or not: what is there then, and not what was when it was sent. */
+  /** Returns all samples in order, with a final sample of the end state even if none is due. */
   finish(tMs: number, take: () => Figures): readonly Timed<Figures>[] {
     const last = this.samples.at(-1)?.tMs ?? 0;
     if (last >= tMs) this.samples.pop();

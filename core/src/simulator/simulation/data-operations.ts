@@ -2,12 +2,12 @@ import { presplit, scatter } from '../writes/presplit';
 import type { DataChange } from './script/script';
 import type { Progress, Stage } from './stage';
 
-/** The statement returns at once, except a load and a scatter. Space returns later. */
+/** Starts a data operation. It ends at once, except for a load or a scatter. Disk space is reclaimed later. */
 export function changeData(stage: Stage, progress: Progress, change: DataChange): void {
   const { writing, world, pd, nowMs } = stage;
   if (writing === undefined) return;
   const { writes } = writing;
-  // Applications go on sending while the cluster is down; a statement fails.
+  // Applications keep sending writes while PD is down, but other statements fail.
   if (change.kind !== 'write' && !pd.hasMajority) {
     progress.refusal = 'no-pd';
     return;
@@ -29,7 +29,7 @@ export function changeData(stage: Stage, progress: Progress, change: DataChange)
     writes.merges.allow(pieces, nowMs + pd.cluster.view.config.schedule.splitMergeIntervalMs);
     progress.moves.push(...scatter(world, pd.pace, pd.choose, pieces));
     progress.endsMs = Math.max(nowMs, ...progress.moves.map(({ toMs }) => toMs));
-    // Empty Regions meet no limit.
+    // Store limits do not apply to empty Regions.
     if (pieces.some(({ bytes, regions }) => bytes > regions * 1024 ** 2))
       progress.limit = pd.pace.limitOf(progress.moves);
     stage.ledger.recount();

@@ -1,9 +1,9 @@
 /**
- * Things that take time, written as generators that yield what they wait for. That way a rolling restart or a slow disk
- * reads from top to bottom.
+ * Schedules simulated processes: generators that yield the condition that they wait for. That lets a rolling restart
+ * or a slow disk be written as sequential code.
  */
 
-/** Whichever comes first. */
+/** A wait that ends at `atMs` or when `until` returns true, whichever comes first. */
 export interface Wait {
   readonly atMs?: number;
   readonly until?: () => boolean;
@@ -14,21 +14,21 @@ export type Process<Result = void> = Generator<Wait, Result>;
 export class EventQueue {
   private readonly waiting = new Map<Process, Wait>();
 
-  /** Runs the process up to its first wait. */
+  /** Runs a process up to its next wait. */
   start(task: Process): void {
     const { done, value } = task.next();
     if (done) this.waiting.delete(task);
     else this.waiting.set(task, value);
   }
 
-  /** The next moment that a process waits for; infinite where none does. */
+  /** The earliest time that a process waits for. Infinite if there is none. */
   get nextMs(): number {
     let next = Number.POSITIVE_INFINITY;
     for (const { atMs = next } of this.waiting.values()) next = Math.min(next, atMs);
     return next;
   }
 
-  /** Resumes the first process whose wait is over, in the order in which they began. Whether there was one. */
+  /** Resumes the first process, in starting order, whose wait is over. Returns false if there is none. */
   resumeOne(nowMs: number): boolean {
     for (const [task, { atMs = Number.POSITIVE_INFINITY, until }] of this.waiting) {
       if (atMs > nowMs && until?.() !== true) continue;

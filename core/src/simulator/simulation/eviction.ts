@@ -1,11 +1,11 @@
-/** Leaders leave a store, as fast as `leader-schedule-limit` lets them. */
+/** Simulates the eviction of a store's leaders, as fast as `leader-schedule-limit` allows. */
 import type { Process, Wait } from './event-queue';
 import type { Stage } from './stage';
 
-/** An eviction is played in so many parts, so that a failure or a timeout finds it partly done. */
+/** The number of batches in an eviction, so that a failure or a timeout can interrupt it partway. */
 const parts = 8;
 
-/** Until the store has no leader, or `stop` comes. Returns the played leaders that were moved. */
+/** Evicts leaders until the store has none or `stop` occurs. Returns the number of simulated leaders that moved. */
 export function* evicting(stage: Stage, storeIndex: number, stop: Wait = {}): Process<number> {
   const { pd, world, periods } = stage;
   const { atMs = Number.POSITIVE_INFINITY, until = () => false } = stop;
@@ -22,7 +22,7 @@ export function* evicting(stage: Stage, storeIndex: number, stop: Wait = {}): Pr
     const more = pd.evict(storeIndex, Math.max(1, Math.round((stage.nowMs - fromMs) / pd.leaderMs)));
     moved += more;
     if (more > 0 && stage.faults.lasting.length > 0) stage.update();
-    // No follower can lead: only another change in the cluster helps.
+    // If no follower can lead, wait for another change in the cluster.
     const seen = periods.length;
     if (more === 0) yield { atMs, until: () => isOver() || periods.length > seen };
   }

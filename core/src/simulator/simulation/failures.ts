@@ -1,4 +1,4 @@
-/** What follows a failure of each kind, until it is over. */
+/** Simulates the consequences of each kind of failure until it ends. */
 
 import type { Loss } from '../../engines/elections/questions';
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
@@ -44,7 +44,7 @@ export function heal(stage: Stage, { nodes, hasBucket }: Heal): void {
   stage.pd.reconsider();
 }
 
-/** The nodes are back, or a recovery has given up the stores among them. */
+/** Returns true if the failed nodes are back, or if an unsafe recovery has removed the stores among them. */
 function isSettled(stage: Stage, { nodes }: Fault): boolean {
   const { buried } = stage.faults;
   if (nodes.size === 0 || buried.size === 0) return nodes.size === 0;
@@ -63,14 +63,17 @@ function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], aft
     stage.note(what, fault.failure);
 }
 
-/** PD waits for stores that have been silent since `fromMs`, by the setting in force at each moment, then replaces their copies. */
+/**
+ * Waits as long as PD waits for stores that are silent since `fromMs`, following setting changes, then starts the
+ * repair.
+ */
 export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, failure?: Failure): Process {
   const { pd, world } = stage;
   while (!isBack()) {
     const waitsMs = patienceMs(pd.cluster);
     const changedMs = stage.nowMs;
     const until = () => isBack() || patienceMs(pd.cluster) !== waitsMs;
-    // The time must be passed, not just reached.
+    // The wait must be exceeded, not just reached.
     yield { atMs: fromMs + waitsMs + 1, until };
     if (until()) continue;
     const downMs = Math.max(changedMs, fromMs + pd.cluster.view.config.schedule.maxStoreDownMs);
@@ -82,8 +85,8 @@ export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, f
 }
 
 /**
- * Something else takes all free space. TiKV hands its leaders to stores that can write, without PD; the store writes
- * again once PD has moved enough copies away to free the disk's reserve.
+ * Simulates a disk that other data fills up. TiKV transfers its leaders to writable stores without PD. The store
+ * accepts writes again once PD has moved enough copies away to free the disk's reserve.
  */
 function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
@@ -118,9 +121,10 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
   stage.ledger.recount();
 }
 
-/** PD's timestamps while a clock is wrong, and after it is set right. Raft counts ticks and notices nothing. */
-
-/** Follows PD's timestamps while a clock is wrong, and after it is set right. It assumes that the PD with that clock leads. */
+/**
+ * Follows PD's timestamps while a clock is wrong, and after it is corrected. It assumes that the PD with that clock
+ * leads. Raft is not affected, because it counts ticks.
+ */
 function* wrongClock(stage: Stage, fault: Fault, byMs: number): Process {
   const isWrong = () => [...fault.nodes].some(({ role }) => role === 'pd');
   if (!isWrong()) return;

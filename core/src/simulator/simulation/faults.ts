@@ -1,4 +1,4 @@
-/** The failures of a play: which last, and what they mean for each node. */
+/** Tracks the failures of a simulation: which are active, and which nodes they affect. A "fault" is a started failure. */
 
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { bucketDomain } from '../../model/description/failures/failure-domain';
@@ -9,15 +9,15 @@ import { type Failure, nodesIn, silences } from './script/script';
 export interface Fault {
   readonly failure: Failure;
   readonly fromMs: number;
-  /** The nodes that still have it. */
+  /** The nodes that are still affected. */
   readonly nodes: Set<Node>;
-  /** When it ended for the others. */
+  /** The time at which the fault ended for each recovered node. */
   readonly endedMs: Map<Node, number>;
-  /** A restart: no failure of the script. */
+  /** True for a planned restart, which is not a failure of the script. */
   readonly isPlanned: boolean;
 }
 
-/** A time in which no TiFlash node reaches S3. */
+/** A period in which no TiFlash node reaches S3. */
 export interface BucketOutage {
   readonly fromMs: number;
   toMs: number | undefined;
@@ -25,16 +25,16 @@ export interface BucketOutage {
 
 export class Faults {
   readonly all: Fault[] = [];
-  /** In the order of time. They do not overlap. */
+  /** The outages of S3 in chronological order. They do not overlap. */
   readonly bucketOutages: BucketOutage[] = [];
-  /** Stores that an unsafe recovery has given up. PD never accepts them again, so their faults do not end. */
+  /** The stores that an unsafe recovery has removed. PD never accepts them again, so their faults do not end. */
   readonly buried = new Set<Node>();
 
   get lasting(): Fault[] {
     return this.all.filter(({ nodes }) => nodes.size > 0);
   }
 
-  /** The longest time for which a node was failed and then came back. */
+  /** The longest unplanned outage of a node that has come back. */
   get longestMs(): number {
     return Math.max(
       0,
@@ -71,7 +71,7 @@ export class Faults {
       if (!this.buried.has(node) && fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
   }
 
-  /** A partition whose far side was not named ends as a whole. */
+  /** Ends the unplanned faults of `nodes`. A partition whose far side was not named ends as a whole. */
   heal(nodes: readonly Node[], nowMs: number): void {
     for (const fault of this.lasting.filter(({ isPlanned }) => !isPlanned)) {
       const { named } = fault.failure;
@@ -81,12 +81,12 @@ export class Faults {
     }
   }
 
-  /** The nodes that have a failure of some kind now. */
+  /** Returns the nodes with an active failure that matches `isOfKind`. */
   nodesWith(isOfKind: (failure: Failure) => boolean): Set<Node> {
     return new Set(this.lasting.flatMap(({ failure, nodes }) => (isOfKind(failure) ? [...nodes] : [])));
   }
 
-  /** What is silent now, as failure domains. */
+  /** The nodes that do not respond now, as failure domains. */
   get silentDomains(): FailedDomain[] {
     const ofNodes = this.lasting
       .filter(({ failure }) => silences(failure))
@@ -100,7 +100,7 @@ export class Faults {
     return this.lacksBucket ? [...ofNodes, bucketDomain] : ofNodes;
   }
 
-  /** Whether a request and its answer get through between two nodes. Undefined while no line is cut. */
+  /** A function that tells whether a request and its response pass between two nodes. Undefined without a partition. */
   get reaches(): ((one: Node, other: Node) => boolean) | undefined {
     const cuts = this.lasting.flatMap(({ failure }) => failure.cut ?? []);
     if (cuts.length === 0) return undefined;

@@ -1,4 +1,4 @@
-/** When each played Region is without a leader. The times are drawn from Raft groups that play the same loss. */
+/** Records "gaps": the periods in which a simulated Region has no leader. Their lengths come from the election engine. */
 
 import { cached } from '../../base/collections/maps';
 import { majority } from '../../base/facts/majority';
@@ -11,30 +11,30 @@ import type { Election } from '../pd/outage';
 import type { Span } from './shares';
 
 export interface Gap {
-  /** The id of the played Region. */
+  /** The id of the simulated Region. */
   readonly region: number;
-  /** Of all Regions. `Gaps.corrections` has what differed earlier. */
+  /** The Region's current share of all Regions. `Gaps.corrections` accounts for earlier values. */
   share: number;
   readonly fromMs: number;
-  /** Infinite while the Region has no quorum. */
+  /** The end of the gap. Infinite while the Region has no quorum. */
   toMs: number;
-  /** The same if the Region gets requests, where these wake it sooner. Else infinite. */
+  /** The end of the gap if requests wake the Region sooner, as in a hang. Otherwise infinite. */
   askedMs: number;
-  /** When half of the Regions that lost their leader with it, and get requests, have another. */
+  /** The median end of the gaps of Regions that lost their leader in the same way and receive requests. */
   halfMs: number;
-  /** The Region had a quorum all along. */
+  /** True if the Region kept its quorum throughout. */
   isElection: boolean;
   readonly loss: Loss;
-  /** The store that led before, by its id. */
+  /** The id of the previous leader's store. */
   readonly leader: number | undefined;
-  /** When that store was back, if it is. */
+  /** The time at which the previous leader's store came back. Infinite if it has not. */
   backMs: number;
 }
 
-/** Regions that elect alike. */
+/** Regions whose elections follow the same distribution. */
 interface Group {
   readonly times: ElectionTimes;
-  /** Of those that get requests, where they differ from the others. */
+  /** The times of Regions that receive requests, if they differ from the others. */
   readonly asked?: ElectionTimes;
   readonly gaps: Gap[];
 }
@@ -43,9 +43,9 @@ const never = Number.POSITIVE_INFINITY;
 
 export class Gaps {
   readonly all: Gap[] = [];
-  /** Where the share of an open gap has changed: what it had more, or less, until then. */
+  /** For each change of an open gap's share, the difference that applied until that change. */
   readonly corrections: Span[] = [];
-  /** The last gap of each Region by its id, and how many voters were up in it. */
+  /** The last gap of each Region by its id, and the number of voters that were up in it. */
   private readonly last = new Map<number, { readonly gap: Gap; readonly up: number }>();
   private readonly random: RandomStream;
 
@@ -56,10 +56,10 @@ export class Gaps {
     this.random = randomStream(seed, 'election times');
   }
 
-  /** Opens, lengthens or ends gaps. A Region that loses its next leader during an election has one longer gap. */
+  /** Opens, extends or ends gaps. A Region that loses its next leader during an election has one longer gap. */
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
     const settings = this.cluster.raftstore;
-    // Thousands of Regions ask the same few questions.
+    // Thousands of Regions share the same few distributions.
     const known = new Map<string, Group>();
     for (const { before, share, hasQuorum, voters, up } of elections) {
       const last = this.last.get(before.id);
@@ -87,7 +87,7 @@ export class Gaps {
         gap.isElection = false;
         continue;
       }
-      // Behind a cut line all voters are up, and still the old leader is out of reach.
+      // In a partition all voters are up, but the old leader is still unreachable.
       const waited = Math.min(open?.up ?? 0, majority(voters) - 1);
       const isReturn = before.leader === null || voters < 3;
       const group = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, (): Group => {
@@ -110,7 +110,7 @@ export class Gaps {
     return { gaps: [], asked, times: evenMix(asked, electionTimes({ ...hanging, quietShare: 1 })) };
   }
 
-  /** Deals the times out evenly, from the shortest to the longest: few Regions then show the distribution as many do. */
+  /** Ends the gaps at evenly spaced quantiles in random order, so that a few Regions show the whole distribution. */
   private end({ gaps, times, asked }: Group, nowMs: number): void {
     const last = gaps.length - 1;
     for (let rank = 0; rank <= last; rank++) {
@@ -123,7 +123,7 @@ export class Gaps {
     }
   }
 
-  /** Stores are back: Regions that slept through the hang or the pause of their leader go on with it. */
+  /** Records that stores are back. A Region that hibernated through its leader's hang or pause keeps that leader. */
   resume(isUp: (storeId: number) => boolean, nowMs: number): void {
     for (const { gap } of this.last.values()) {
       if (gap.leader === undefined || !isUp(gap.leader)) continue;

@@ -1,4 +1,4 @@
-/** What PD hears of a store that has failed. */
+/** Models the heartbeats that PD receives from a failed store, and the state that PD shows for it. */
 
 import { substituteHeartbeatsMs } from '../../engines/elections/hang';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
@@ -6,14 +6,14 @@ import type { Description } from '../../model/description/describe';
 import type { Failure } from './script/script';
 
 /**
- * A store is Disconnected 20 s after its last heartbeat, which on average came half an interval before it fell silent.
- * In ms from then. Source: tikv/pd pkg/core/store.go, IsDisconnected.
+ * Returns the ms from a store's failure until it is Disconnected. That is 20 s after its last heartbeat, which on
+ * average came half an interval before the failure. Source: tikv/pd pkg/core/store.go, IsDisconnected.
  */
 export function disconnectsMs({ raftstore }: Description): number {
   return Math.max(0, disconnectedAfterMs - raftstore.storeHeartbeatMs / 2);
 }
 
-/** For how many ms after its failure a TiKV store still reports to PD: only one that hangs does, as a slow store. */
+/** Returns for how many ms a failed TiKV store still reports to PD. Only a hanging store does, as a slow store. */
 export function reportsForMs({ requests }: Description, { how, domains }: Failure): number {
   const isTikv = domains.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
   return how.kind === 'hang' && isTikv && requests.hang.slowMs < substituteHeartbeatsMs
@@ -21,7 +21,7 @@ export function reportsForMs({ requests }: Description, { how, domains }: Failur
     : 0;
 }
 
-/** What PD shows of a store `sinceMs` after its failure. Without `failure`, it has been silent all that time. */
+/** Returns the state that PD shows for a store `sinceMs` after it failed. Without `failure`, it was silent throughout. */
 export function silentState(
   cluster: Description,
   sinceMs: number,

@@ -1,4 +1,4 @@
-/** Requests that wait or fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
+/** Finds the requests that wait or fail although their Region has a leader: due to partitions, bad disks or a lost site. */
 
 import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
@@ -11,7 +11,7 @@ import type { Failure } from './script/script';
 
 /** Shares of all requests, 0..1. */
 export interface Hindrance {
-  /** Their TiDB server cannot reach the leader, or PD. */
+  /** Requests whose TiDB server cannot reach the leader or PD. */
   readonly cutOff: number;
   /** Writes whose leader, or whose majority, has a full or very slow disk. */
   readonly refused: number;
@@ -19,18 +19,18 @@ export interface Hindrance {
   readonly unsynced: number;
 }
 
-/** Nine of ten synced writes of a healthy, busy disk take less. Our assumption. */
+/** The 90th percentile of a synced write on a healthy, busy disk. It is our assumption. */
 export const healthyWriteMs = 5;
 
-/** A request without an answer for so long counts as disturbed. */
+/** A request that gets no response for this long counts as disturbed. */
 const patienceMs = 1000;
 
-/** Whether the stores of a failure are up and cannot write. */
+/** Returns true if a failure leaves its stores up but unable to write. */
 export function spoilsWrites({ how }: Failure): boolean {
   return how.kind === 'fullDisk' || (how.kind === 'slowDisk' && how.factor * healthyWriteMs >= patienceMs);
 }
 
-/** Requests are spread evenly over the Regions and over the TiDB servers among `serving`. */
+/** Returns the blocked requests, assuming that requests spread evenly over the Regions and the TiDB servers in `serving`. */
 export function hindranceOf(
   { world, cluster }: Pd,
   faults: Faults,
@@ -78,7 +78,7 @@ export function hindranceOf(
   };
 }
 
-/** Of the Regions with copies in TiFlash, the share that has none of them on a node that is up. */
+/** Returns the share of the Regions with TiFlash copies that have no such copy on a node that is up. */
 export function noColumnsShare({ world, cluster }: Pd): number {
   const tiflash = new Set(
     cluster.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),

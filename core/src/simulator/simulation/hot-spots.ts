@@ -1,4 +1,4 @@
-/** PD's hot-region scheduler on the Regions that take a large part of the writes. */
+/** Runs PD's hot-region scheduler on the Regions that take a large part of the writes. */
 
 import { type Loads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
 import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
@@ -13,15 +13,18 @@ import type { WriteSteps } from './writing';
 
 const reportMs = reportSeconds * 1000;
 
-/** PD wants three hot reports and five minutes of history. After that, a few more without a move mean that it is done. */
+/**
+ * The reports without a move after which the scheduler is done. At first PD needs 3 hot reports and 5 minutes of
+ * history.
+ */
 const quiet = { atFirst: 9, later: 4 };
 
-/** Reports after which it is left at that: a scheduler that finds moves for so long only swaps them. */
+/** The limit on reports. A scheduler that still finds moves after so many is only swapping Regions. */
 const reportsMost = 60;
 
 const hotMost = 64;
 
-/** Runs whenever the writes or the stores have changed, until it finds no move. */
+/** Runs the scheduler whenever the writes or the stores have changed, until it finds no move. */
 export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
   for (let seen = -1; ; ) {
     yield { until: () => steps.changes !== seen };
@@ -56,13 +59,13 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
     const hotPeers = cache.hotPeers(hotRegionCacheHitsThreshold);
     const entryBytes = hot[0]?.range.part.entryBytes ?? 1;
     const moves = pd.isWorking && pd.runs('hot-region') ? hotRegionScheduleLimit : 0;
-    // Its history has a sample for every half minute.
+    // The scheduler's history needs a sample every half minute.
     for (let half = 0; half < 2; half++) {
       pd.pace.open(stage.nowMs, stage.nowMs + reportMs / 2);
       world.renewLimits();
       const input = {
         view: world.now,
-        // The view's clock stands still, and this scheduler needs one that runs.
+        // The view's clock is fixed, but this scheduler needs the real time.
         nowMs: stage.nowMs,
         choose: pd.choose,
         regionOf: (id: number) => world.regions[id - 1],
@@ -95,7 +98,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
   }
 }
 
-/** Single Regions with at least a tenth of a store's share, the busiest first. */
+/** Returns the single Regions that take over a tenth of a store's mean share of the writes, the busiest first. */
 function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
   const least = (flows?.accepted ?? 0) / (10 * world.alive.length);
   return (flows?.pieces ?? [])
@@ -108,12 +111,12 @@ function rateOf({ inserts, updates }: Piece): number {
   return inserts + updates;
 }
 
-/** Each row is taken to be one request. */
+/** Converts a byte rate to PD's loads, assuming one request for each row. */
 function loadsOf(bytes: number, entryBytes: number, ledBytes = bytes): Loads {
   return { byte: bytes, key: bytes / entryBytes, query: ledBytes / entryBytes };
 }
 
-/** A store counts the bytes and keys of all its peers, and the requests of its leaders. */
+/** Returns each store's loads. A store counts the bytes and keys of all its peers, and the requests of its leaders. */
 function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, Loads> {
   return new Map(
     world.now.stores.flatMap(({ id, nodeState }, storeIndex) => {

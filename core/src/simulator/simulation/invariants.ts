@@ -1,7 +1,7 @@
-/** What holds at the end of every play. A play that breaks one is a bug of ours, and gives no answer. */
+/** Checks the invariants at the end of every simulation. A violation is a bug in Regionwise, and gives no answer. */
 import type { SimulationRun } from './simulation';
 
-/** The names of the invariants that are broken. */
+/** Returns the names of the violated invariants. */
 export function brokenInvariants({ stage }: SimulationRun): string[] {
   const { world } = stage;
   const counted = Array.from(world.alive, () => 0);

@@ -1,11 +1,11 @@
-/** What comes of the repair: copies that were made anew, stores that filled up, and the way there as a curve. */
+/** Records the results of the repair: the new copies, the stores that filled up, and a curve of the progress. */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
 import type { Done } from '../pd/patrol';
 import type { World } from '../pd/world';
 import { Curve, type Sample } from './curve';
 
-/** Times in ms from the failure, Regions of the cluster. */
+/** The totals of a repair. Times are in ms from the failure, and `regions` counts real Regions. */
 export interface RepairOutcome {
   readonly startsMs: number | undefined;
   readonly endsMs: number | undefined;
@@ -15,40 +15,40 @@ export interface RepairOutcome {
 
 type Figures = Omit<Sample, 'tMs'>;
 
-/** An operator, and its Region as it found it. */
+/** A completed operator, and its Region before the operator ran. */
 interface Noted {
   readonly before: Region;
   readonly done: Done;
 }
 
-/** What rounding leaves of a share from which all its parts were taken. */
+/** The rounding error that can remain after all parts are subtracted from a share. */
 const roundingError = 1e-12;
 
 export class Ledger {
-  /** By place: when the store crossed the low-space line, NaN where it did not. */
+  /** For each store index, the time at which it crossed the low-space threshold. NaN if it did not. */
   readonly fullAtMs: Float64Array;
   /** The copies that replaced missing ones. */
   readonly made: Done[] = [];
   private readonly curve = new Curve<Figures>();
   private readonly wanted: number[];
-  /** Operators that had not ended at the last count, and all since. */
+  /** The operators that had not ended at the last recount, and all operators since. */
   private underWay: Noted[] = [];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
-  /** Simulated Regions that lack a copy, and their weight. */
+  /** The number of simulated Regions that lack a copy, and their total weight. */
   private missing = 0;
   private missingWeight = 0;
 
   constructor(private readonly world: World) {
     this.fullAtMs = new Float64Array(world.alive.length).fill(Number.NaN);
     for (const storeIndex of world.alive.keys()) {
-      // What was full before did not fill up.
+      // A store that was already full must not be reported as filling up.
       if (world.isFull(storeIndex)) this.fullAtMs[storeIndex] = Number.POSITIVE_INFINITY;
     }
     this.wanted = world.regions.map((region) => copiesAtStart(world, region));
   }
 
-  /** Stores failed or came back: missing copies are counted anew. */
+  /** Counts the missing copies again, after stores have failed or come back. */
   recount(): void {
     const { nowMs } = this.world;
     this.countMissing();
@@ -57,14 +57,14 @@ export class Ledger {
     this.curve.pin({ tMs: nowMs, ...this.sampleAt(nowMs) });
   }
 
-  /** A new Region wants as many copies as the one that it was split off. Returns whether it lacks one. */
+  /** Gives a new Region the same target number of copies as its parent. Returns true if it lacks a copy. */
   inherit(id: number, parentId: number): boolean {
     this.wanted[id - 1] = this.wanted[parentId - 1] ?? 0;
     const region = this.world.regions[id - 1];
     return region !== undefined && this.lacks(region) === 1;
   }
 
-  /** Writes have changed the sizes of Regions, and the fill of the disks. */
+  /** Updates the records after writes have changed the sizes of Regions and the fill of the disks. */
   followWrites(): void {
     const { world } = this;
     if (this.missing > 0) this.countMissing();
@@ -74,7 +74,7 @@ export class Ledger {
     this.curve.offer(world.nowMs, () => this.sample());
   }
 
-  /** Rules have changed since `before`: a Region wants as many copies as they ask for now. */
+  /** Updates the target number of copies of each Region whose rules have changed since the view `before`. */
   followRules(before: ClusterView): void {
     for (const region of this.world.regions) {
       const copies = copiesBy(this.world.now, region);
@@ -82,13 +82,13 @@ export class Ledger {
     }
   }
 
-  /** Share of the Regions that have fewer copies than they want. */
+  /** The share of the Regions that have fewer copies than their target. */
   get missingShare(): number {
     const share = this.missing === 0 ? 0 : this.missingWeight / this.world.totalWeight;
     return share > 1 - roundingError ? 1 : share;
   }
 
-  /** An operator is done. What schedulers move is no repair, though it may bring a copy back. */
+  /** Records a completed operator. A scheduler's move does not count as repair, even if it restores a copy. */
   note(before: Region, done: Done, isRepair: boolean): void {
     const { after, target, fromMs, toMs } = done;
     const { world } = this;
@@ -97,7 +97,7 @@ export class Ledger {
     this.missingWeight += more * world.weightOf(after.id);
     const noted = { before, done };
     this.underWay.push(noted);
-    // A copy that waits for a busy sender takes the curve ahead of those that begin after it and arrive before it.
+    // Operators can end out of order if a sender is busy, so correct the samples after this one's end.
     this.curve.amend(toMs, (figures) => this.shifted(figures, [noted], 1));
     if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
       this.made.push(done);
@@ -115,7 +115,7 @@ export class Ledger {
     return { startsMs, endsMs, regions: world.regionsOf(made), bytes: world.bytesOf(made) };
   }
 
-  /** Regions with a leader that have fewer copies than they want. */
+  /** Returns the Regions that have a leader and fewer copies than their target. */
   lacking(): readonly Region[] {
     return this.world.regions.filter((region) => region.leader !== null && this.lacks(region) === 1);
   }
@@ -124,13 +124,13 @@ export class Ledger {
     return this.curve.finish(this.world.nowMs, () => this.sample());
   }
 
-  /** The figures without the operators that end after `tMs`: the world has all steps of one as soon as it begins. */
+  /** Returns the figures without the operators that end after `tMs`. The world applies an operator as soon as it starts. */
   private sampleAt(tMs: number): Figures {
     const later = this.underWay.filter(({ done }) => done.toMs > tMs);
     return this.shifted(this.sample(), later, -1);
   }
 
-  /** The figures with these operators done, or undone. */
+  /** Returns the figures with these operators applied (1) or reverted (-1). */
   private shifted(figures: Figures, operators: readonly Noted[], by: 1 | -1): Figures {
     const { world } = this;
     const usedBytes = [...figures.usedBytes];
@@ -173,7 +173,7 @@ export class Ledger {
   }
 }
 
-/** A copy on a store that is down already is wanted too, unless PD has added its replacement. */
+/** Returns a Region's initial target of copies. It includes copies on down stores, unless PD has already replaced them. */
 function copiesAtStart(world: World, region: Region): number {
   const [up, all] = [world.copiesOf(region), region.peers.length];
   return up === all ? up : Math.max(up, Math.min(all, copiesBy(world.now, region)));

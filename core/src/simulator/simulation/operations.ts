@@ -1,4 +1,4 @@
-/** What an operator does: scale out and in, restart, evict leaders, change settings. */
+/** Simulates an administrator's operations: scaling out and in, restarting, evicting leaders and changing settings. */
 
 import { refusesRemoval } from '../../engines/placement/store/life-cycle';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -15,7 +15,7 @@ import type { Progress, Stage } from './stage';
 /** How long a restart waits for leaders: TiUP's `--transfer-timeout`, TiDB Operator's `evictLeaderTimeout`. */
 const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
 
-/** From the stop of a process until it serves again; TiKV opens each of its peers. Our assumption. */
+/** The assumed time from stopping a process until it serves again: a fixed part, plus a part for each peer that it opens. */
 export const restartMs = { process: 30_000, peer: 1 };
 
 export function progressOf(operation: Operation): Progress {
@@ -30,7 +30,7 @@ export function progressOf(operation: Operation): Progress {
   return { operation, ...open, moves: [], leaders: 0, timedOut: [] };
 }
 
-/** Plays the operation from now on, and keeps `progress` up to date. */
+/** Simulates an operation from now on, and keeps `progress` up to date. */
 export function* operating(stage: Stage, progress: Progress): Process {
   const { what, nodes } = progress.operation;
   if (progress.operation.data !== undefined) return changeData(stage, progress, progress.operation.data);
@@ -58,11 +58,14 @@ export function* operating(stage: Stage, progress: Progress): Process {
   progress.fill = Math.max(0, ...tikv.map(({ place }) => stage.world.usedShare(place)));
 }
 
-/** TiUP refreshes the files of all nodes before it restarts any. Source: pingcap/tiup, Manager.Reload. */
+/**
+ * Returns a member on an unreachable machine. It blocks a reload, because TiUP refreshes the files of all nodes
+ * before it restarts any. Source: pingcap/tiup, Manager.Reload.
+ */
 function onDeadMachine({ faults, members }: Stage): Node | undefined {
   for (const { failure, nodes, isPlanned } of faults.lasting) {
     if (isPlanned || !silences(failure)) continue;
-    // A crash or a hang of one process leaves its machine within reach.
+    // A crash or a hang of one process leaves its machine reachable.
     const isOfMachine = ({ path }: FailedDomain) =>
       failure.how.kind === 'power' || failure.how.kind === 'partition' || !namesProcess(path);
     const node = nodesIn(failure.domains.filter(isOfMachine)).find(
@@ -77,7 +80,7 @@ function namesProcess(path: string): boolean {
   return /(?:^|\/)(?:store|pd|tidb|tiflash|tiproxy)=/i.test(path);
 }
 
-/** PD's own check of each store that is to leave, with those that join counted in. */
+/** Returns the reason why an operation is refused. PD's check of each leaving store counts the joining stores too. */
 function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
   if (!stage.pd.hasMajority) return 'no-pd';
   if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
@@ -109,7 +112,7 @@ function configure(stage: Stage, { settings, limitsAll }: Operation): void {
   stage.update();
 }
 
-/** Returns when the last copy has arrived. */
+/** Simulates joining and leaving nodes. Returns the time at which the last copy arrives. */
 function* scaling(stage: Stage, progress: Progress): Process<number> {
   const { pd, world, members } = stage;
   const { what, joins, leaves } = progress.operation;
@@ -141,7 +144,7 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   if (joining.length > 0) pd.hasNewStores = true;
   stage.update();
   yield { until: () => leaves.every((node) => !members.has(node)) };
-  // A new store that nothing fills has not taken its share.
+  // Keep waiting if balancing is off and a new store is still empty.
   const isFilled = () => pd.balancesRegions || joining.every((storeIndex) => world.peersOn(storeIndex) > 0);
   if (what !== 'scaleIn' && movesData && progress.operation.endsAtOnce !== true)
     yield { until: () => pd.isSettled && isFilled() };
@@ -151,7 +154,7 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   return lastMs;
 }
 
-/** A store is Offline until it is empty, and PD lifts its limit for copies that leave. Other nodes go at once. */
+/** Removes a node. A store is Offline, with its removal limit lifted, until it is empty. Other nodes leave at once. */
 function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: () => number): Process {
   const { world, pd } = stage;
   const storeIndex = stage.storeIndexOf(node);
@@ -169,8 +172,8 @@ function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: (
 }
 
 /**
- * As `tiup cluster reload`: leaders go first, and after the timeout the store restarts with those that are left. Then
- * its eviction is removed, also one that was there before.
+ * Restarts a node as `tiup cluster reload` does: evicts its leaders until a timeout, restarts it, and then removes
+ * the eviction, even one that existed before.
  */
 function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   const { world, faults, pd } = stage;

@@ -1,4 +1,4 @@
-/** Which failures of a simulation take PD's leader, and for how long requests then get no timestamp. */
+/** Finds the failures of a simulation that take down PD's leader, and how long requests then wait for a timestamp. */
 
 import { pdLeaderless } from '../../engines/elections/pd-leader';
 import type { Description } from '../../model/description/describe';
@@ -10,10 +10,11 @@ import { nodesIn, silences } from './script/script';
 import type { Stage } from './stage';
 
 /**
+ * How a failure affects PD's leader:
  * - `leader`: the member that leads fails.
- * - `assumed`: members fail, and nothing says which one leads. The simulation takes the leader to be among them.
+ * - `assumed`: members fail and the leader is unknown, so it is assumed to be among them.
  * - `perhaps`: no file says whether the leader is in the failed domain. Only the high end allows for it.
- * - `follower`: the leader is known, and only others fail.
+ * - `follower`: the leader is known, and only other members fail.
  */
 export type PdHit = 'leader' | 'assumed' | 'perhaps' | 'follower';
 
@@ -22,17 +23,17 @@ export interface PdLoss {
   readonly hit: PdHit;
   /** The members that fail. */
   readonly members: readonly Node[];
-  /** For how long all requests wait, in ms from the failure. */
+  /** How long all requests wait, in ms from the failure. */
   readonly waits: TimeRange;
 }
 
 /**
- * A request for a timestamp is tried again after pauses that double up to 3 s, of which half is random. Source:
- * tikv/client-go config/retry/config.go, BoPDRPC. On average, half of a mean pause is left when PD is ready.
+ * The mean delay from PD's recovery to a client's next try, which is half of a mean pause. Pauses double up to 3 s,
+ * and half of each is random. Source: tikv/client-go config/retry/config.go, BoPDRPC.
  */
 const nextTryMs = (0.75 * 3000) / 2;
 
-/** The failures that touch PD, in order. Once the leader has failed, resigned or left, its successor is unknown. */
+/** Returns the failures that affect PD, in order. Once the leader has failed, resigned or left, its successor is unknown. */
 export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[] {
   let leader = start.nodes.find(({ id, isDown }) => id === start.requests.pdLeader && !isDown);
   return faults.all.flatMap((fault): PdLoss[] => {
@@ -49,12 +50,12 @@ export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[
     if (hit !== 'follower' && briefMs === undefined) leader = undefined;
     const { low, mid, high } = withoutTimestamps(start, hit);
     const waits = { low: Math.min(low, briefMs ?? low), mid: Math.min(mid, briefMs ?? mid), high };
-    // Before a restart the leader resigns.
+    // The leader resigns before a planned restart, so no request waits.
     return isPlanned || members.length + perhaps.length === 0 ? [] : [{ fault, hit, members, waits }];
   });
 }
 
-/** A leader that keeps running, and is back within etcd's election timeout, goes on leading. Undefined otherwise. */
+/** Returns the length of a silence that the leader survives: it keeps running and is back within etcd's election timeout. */
 function briefSilenceMs(
   { requests }: Description,
   fault: Fault,
@@ -66,14 +67,14 @@ function briefSilenceMs(
   return ms < requests.pdTimers.electionMs ? ms : undefined;
 }
 
-/** `leading`: the members of which one leads. */
+/** Classifies a failure. `leading` lists the members that may be the leader. */
 function hitOf(leading: readonly Node[], failed: readonly Node[], perhaps: readonly Node[]): PdHit {
   if (leading.some((member) => failed.includes(member)))
     return leading.every((member) => failed.includes(member)) ? 'leader' : 'assumed';
   return leading.some((member) => perhaps.includes(member)) ? 'perhaps' : 'follower';
 }
 
-/** For how long all requests wait while another member takes over, in ms from the failure. */
+/** Returns how long all requests wait while another member takes over, in ms from the failure. */
 export function withoutTimestamps(start: Description, hit: PdHit): TimeRange {
   if (hit === 'follower') return { low: 0, mid: 0, high: 0 };
   const members = start.nodes.filter(({ role }) => role === 'pd').length;

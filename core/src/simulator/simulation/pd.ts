@@ -1,4 +1,4 @@
-/** PD at work on virtual time: its checkers first, then its schedulers, as fast as the limits allow. */
+/** Runs PD in virtual time: first its checkers and then its schedulers, as fast as the limits allow. */
 
 import { cached } from '../../base/collections/maps';
 import { randomStream } from '../../base/random';
@@ -13,7 +13,7 @@ import { Pace } from '../pd/pace';
 import { type Done, Patrol } from '../pd/patrol';
 import { World } from '../pd/world';
 
-/** One transfer of a leader, from PD's operator to the heartbeat that ends it. Source: the log in tikv/tikv#10942. */
+/** The time of one leader transfer, from PD's operator to the final heartbeat. Source: the log in tikv/tikv#10942. */
 const transferMs = 30;
 
 /** TiUP raises `leader-schedule-limit` while it restarts TiKV. Source: pingcap/tiup, increaseScheduleLimit. */
@@ -25,27 +25,27 @@ export class Pd {
   readonly world: World;
   readonly pace: Pace;
   readonly patrol: Patrol;
-  /** Told of each operator that has run. */
+  /** The callbacks for each operator that has run. */
   readonly listeners = new Set<Listener>();
-  /** Without a majority of its members PD does nothing. */
+  /** True if a majority of PD's members is up. Without one, PD does nothing. */
   hasMajority = true;
-  /** PD does nothing before: it is starting, or still takes a dead store to be up. */
+  /** The time before which PD does nothing, because it is starting or still considers a dead store up. */
   resumesMs = 0;
-  /** Balancing then goes on beside the checkers. Else it has nothing to do before they are done, and is not asked. */
+  /** True if stores have joined. Balancing then runs alongside the checkers, instead of after they finish. */
   hasNewStores = false;
-  /** Rolling restarts of TiKV that TiUP is running. */
+  /** The number of rolling restarts of TiKV that TiUP is running. */
   reloads = 0;
   readonly choose: Choose;
   private areRegionsEven: boolean;
-  /** While only writes have made the stores uneven: the ids of those that have hardly changed. */
+  /** The ids of the stores that have hardly changed. It is set only while writes are the only cause of imbalance. */
   private settled: Set<number> | undefined;
-  /** From when on there was time to move leaders; undefined while they are even. */
+  /** The start of the time that is available for moving leaders. Undefined while the leaders are balanced. */
   private leadersSinceMs: number | undefined = 0;
-  /** By place: why a store takes no leaders. */
+  /** For each store index, the reasons why the store accepts no leaders. */
   private readonly leadersOff = new Map<number, Set<string>>();
   private enlisted = 1;
 
-  /** `cluster` has the settings in force. */
+  /** `cluster` has the current settings. */
   constructor(
     public cluster: Description,
     layout: Layout,
@@ -58,7 +58,7 @@ export class Pd {
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
       this.record(region, done, true),
     );
-    // What was placed here is even; what a dump shows may not be.
+    // A generated sample is balanced, but a dump may not be.
     this.areRegionsEven = !layout.isDumped;
   }
 
@@ -70,7 +70,7 @@ export class Pd {
     );
   }
 
-  /** Nothing is left that its checkers could do, and the stores are as even as they get. */
+  /** True if the checkers have nothing left to do, and the stores are as balanced as they will get. */
   get isSettled(): boolean {
     return this.isWorking && this.patrol.isIdle && (this.areRegionsEven || !this.balancesRegions);
   }
@@ -79,7 +79,7 @@ export class Pd {
     return this.runs('balance-region') && this.cluster.view.config.schedule.regionScheduleLimit > 0;
   }
 
-  /** The time that one played leader takes to move; infinite where `leader-schedule-limit` is 0. */
+  /** The time that one simulated leader takes to move. Infinite if `leader-schedule-limit` is 0. */
   get leaderMs(): number {
     const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
     const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.more, reloadLimit.most) : 0;
@@ -90,7 +90,7 @@ export class Pd {
     return this.cluster.schedulers.running.some(({ type }) => type === scheduler);
   }
 
-  /** Other settings and rules from now on. */
+  /** Applies new settings and rules from now on. */
   configure(cluster: Description): void {
     this.cluster = cluster;
     this.pace.configure(cluster);
@@ -98,14 +98,14 @@ export class Pd {
     this.reconsider();
   }
 
-  /** Stores or settings have changed, so that any Region may belong elsewhere. */
+  /** Checks and balances all Regions again, after stores or settings have changed. */
   reconsider(): void {
     this.patrol.survey();
     [this.areRegionsEven, this.settled] = [false, undefined];
     this.reconsiderLeaders();
   }
 
-  /** The stores with these ids may have too much now. */
+  /** Makes balance-region consider the stores with these ids as sources again. */
   rebalance(storeIds: readonly number[]): void {
     if (storeIds.length === 0) return;
     if (this.areRegionsEven) this.settled = new Set(this.world.now.stores.map(({ id }) => id));
@@ -117,7 +117,10 @@ export class Pd {
     this.leadersSinceMs ??= this.world.nowMs;
   }
 
-  /** Each cause ends by itself. evict-leader-scheduler lists a store once, whoever has added it. */
+  /**
+   * Adds or removes one reason to keep leaders off a store. Evictions do not nest: the scheduler lists a store only
+   * once.
+   */
   keepLeadersOff(
     storeIndex: number,
     isPaused: boolean,
@@ -133,13 +136,13 @@ export class Pd {
     this.world.change(storeIndex, { pauseLeaderIn: causes.size > 0 });
   }
 
-  /** Moves up to `most` played leaders off a store; returns how many could go. */
+  /** Moves up to `most` simulated leaders off a store, and returns the number moved. */
   evict(storeIndex: number, most: number): number {
     this.reconsiderLeaders();
     return evictLeaders(this.world, this.choose, storeIndex, most);
   }
 
-  /** Works for one slice of time that ends at `toMs` at the latest. Each step tells the share of the waiting Regions that is done. */
+  /** Runs PD for one time slice that ends by `toMs`. Yields the fraction of the waiting Regions that is done. */
   *working(toMs: number): Generator<number, void> {
     const { world, pace, patrol } = this;
     const endMs = Math.min(toMs, world.nowMs + Math.ceil(pace.sliceMs * Math.max(1, world.grain)));
@@ -160,16 +163,16 @@ export class Pd {
       );
     if (isBalancing) patrol.retry();
     yield 1 - patrol.left / this.enlisted;
-    // Writes move some copies in every step. Their leaders are moved in batches.
+    // Writes cause a few moves in every step, so rebalance the leaders only once they are uneven.
     if (isRepairing || (isBalancing && (this.settled === undefined || areLeadersUneven(world))))
       this.reconsiderLeaders();
     if (isRepairing || isBalancing || pace.isUsedUp) return world.hear(endMs);
-    // No limit is in the way, and still nothing moves: more time changes nothing.
+    // Nothing moved although no limit was reached, so more time would change nothing.
     patrol.giveUp();
     if (mayBalance) [this.areRegionsEven, this.hasNewStores] = [true, false];
   }
 
-  /** Evens out as many leaders as there is time for until `toMs`. */
+  /** Balances as many leaders as can move until `toMs`. */
   *balancingLeaders(toMs: number): Generator<number, void> {
     if (this.leadersSinceMs === undefined || !this.isWorking || !this.runs('balance-leader')) return;
     const most = Math.floor((toMs - Math.max(this.leadersSinceMs, this.resumesMs)) / this.leaderMs);
@@ -178,7 +181,7 @@ export class Pd {
     this.leadersSinceMs = moved < most ? undefined : toMs;
   }
 
-  /** Tells the listeners of an operator that has run. */
+  /** Notifies the listeners of an operator that has run. */
   record(before: Region, done: Done, isRepair: boolean): void {
     for (const listener of this.listeners) listener(before, done, isRepair);
   }
