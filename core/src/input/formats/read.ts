@@ -28,27 +28,24 @@ import { detectTopology } from './tiup/detect';
 import { checkTopology } from './tiup/shape/topology';
 import { readTopology } from './tiup/topology';
 
-/** What a file holds: its kind, the clusters in it, and what is wrong with its shape. */
+/** The result of reading a file: its kind, its clusters, and the findings about its structure. */
 export interface ReadResult {
   readonly kind: DocumentKind;
   readonly clusters: readonly Cluster[];
   readonly findings: readonly Finding[];
-  /** Of kind `plan` alone. */
+  /** Only for the kind `plan`. */
   readonly plan?: Plan;
-  /** Of kind `scenario` alone. */
+  /** Only for the kind `scenario`. */
   readonly scenario?: Scenario;
-  /** Of kind `settings` alone. */
+  /** Only for the kind `settings`. */
   readonly settings?: Settings;
-  /** Of kind `pd-json` alone: placement rules. */
+  /** The placement rules. Only for the kind `pd-json`. */
   readonly rules?: RuleFile;
-  /** Of kind `sql` alone. */
+  /** Only for the kind `sql`. */
   readonly sql?: SqlFile;
 }
 
-/**
- * Reads a parsed file by what it contains, never by its name alone; only settings are known by
- * their name. A foreign file has kind `none` and nothing else.
- */
+/** Reads a parsed file. The content decides its kind, except for settings. An unrelated file has the kind `none`. */
 export function readParsed(parsed: ParsedFile): ReadResult {
   const read = readWritten(parsed);
   const quoted = read.clusters.length === 0 ? [] : quotedTemplates(parsed);
@@ -127,12 +124,12 @@ function readWritten(parsed: ParsedFile): ReadResult {
 const unreadable = new Set(['yaml/too-large', 'yaml/too-deep', 'yaml/binary']);
 
 /**
- * The kind of a file that could not be read (too large, too deep, binary), so that its user is told why. Anything
- * else that has no topology in it is foreign.
+ * Guesses the kind of a file that is too large, too deep or binary, so that the problem is reported. Returns `none`
+ * for any other file.
  */
 function kindByLook({ problems, text: raw }: ParsedFile): DocumentKind {
   if (!problems.some(({ code }) => unreadable.has(code))) return 'none';
-  // UTF-16 without a byte order mark: a zero beside every letter.
+  // UTF-16 without a byte order mark has a zero byte beside every letter.
   const text = withoutDefinitions(raw.replaceAll('\0', ''));
   if (/^[ \t{]*["']?(?:tikv|tidb|pd|tiflash)_servers["']?[ \t]*:/m.test(text)) return 'tiup';
   if (/^[ \t{]*["']?kind["']?[ \t]*:[ \t]*["']?TidbCluster\b/m.test(text)) return 'tidbcluster';
@@ -140,7 +137,7 @@ function kindByLook({ problems, text: raw }: ParsedFile): DocumentKind {
   return isOperator2.test(text) ? 'operator-v2' : 'none';
 }
 
-/** What defines the kinds of TiDB Operator has their names in it, and is no cluster. */
+/** Removes CustomResourceDefinitions. They contain the names of TiDB Operator's kinds but describe no cluster. */
 function withoutDefinitions(text: string): string {
   if (!text.includes('CustomResourceDefinition')) return text;
   const documents = text.split(/^---/m);
@@ -150,8 +147,8 @@ function withoutDefinitions(text: string): string {
 }
 
 /**
- * One finding at the first template within quotes, which parses although its value is unknown. None if the parser has
- * reported a template already.
+ * Returns one finding for the first template in quotes, which parses although its value is unknown. Returns none if
+ * the parser has already reported a template.
  */
 function quotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
   if (!mayHaveTemplate(text) || problems.some(({ code }) => code === 'yaml/template')) return [];

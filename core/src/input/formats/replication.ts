@@ -1,4 +1,4 @@
-/** PD's replication settings out of the maps that configure it, with PD's defaults for what they leave out. */
+/** Reads PD's replication settings from its configuration maps, with PD's defaults for missing keys. */
 
 import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import { booleanOf } from '../../base/text/tree/scalar';
@@ -17,7 +17,7 @@ const pdDefaults = {
   strictlyMatchLabel: false,
 } as const;
 
-/** `maps` in the order of precedence: the first that sets a key decides it. */
+/** Returns the replication settings. `maps` are in order of precedence: the first map that sets a key wins. */
 export function readReplication(maps: readonly (MapNode | undefined)[]): Replication {
   const node = (path: string): YamlNode | undefined => {
     for (const map of maps) {
@@ -81,14 +81,14 @@ function readLevels(value: YamlNode | undefined): {
     };
   }
   if (found?.kind === 'scalar' && found.text.trim() !== '') {
-    // PD splits one string at its commas; TiUP fails on it, which a finding of its own says.
+    // PD splits a string at its commas. TiUP rejects the string, which another finding reports.
     const levels = found.text.split(',').map((level) => level.trim());
     return { value: fromFile(levels, found), places: levels.map(() => found) };
   }
   return { value: byDefault([]), places: [] };
 }
 
-/** PD takes one name. Where a list stands, its first item is shown; the finding is for a rule to tell. */
+/** Reads the isolation level. PD needs one name. For a list, the first item is used, and a rule reports the error. */
 function readIsolation(value: YamlNode | undefined): Sourced<string> {
   const found = resolve(value);
   if (found?.kind === 'scalar') return fromFile(found.text, found);

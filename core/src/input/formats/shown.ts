@@ -1,8 +1,8 @@
 /**
- * The comments by which an imported file keeps what its format has no key for:
- * `# regionwise: unknown=max-replicas,tidb`, `# regionwise: seen-states=pd,tikv`, `# regionwise: pd-leader=10.0.0.1:2379`,
- * and `# regionwise: state=Down` on the line of a node's host.
- * A manifest has no line for a Pod, so there `pod=NAME` stands before `state=`.
+ * Reads the comments in which an imported file records facts that its format has no key for:
+ * `# regionwise: unknown=max-replicas,tidb`, `# regionwise: seen-states=pd,tikv`,
+ * `# regionwise: pd-leader=10.0.0.1:2379`, and `# regionwise: state=Down` on the line of a node's host. A manifest
+ * has no line for a Pod, so `pod=NAME` precedes `state=` there.
  */
 
 import type { Directive, ParsedFile } from '../../base/text/tree/node';
@@ -12,7 +12,7 @@ import { type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
 
 const names = ['unknown', 'seen-states', 'pd-leader', 'state'];
 
-/** The cluster with what these comments say. Words that mean nothing are passed over. */
+/** Returns the cluster with the facts from these comments. Unknown words are ignored. */
 export function withShownComments(cluster: Cluster, { directives, text }: ParsedFile): Cluster {
   if (!directives.some(({ name }) => names.includes(name))) return cluster;
   const listed = (wanted: string) =>
@@ -44,7 +44,10 @@ export function withShownComments(cluster: Cluster, { directives, text }: Parsed
   };
 }
 
-/** A Tombstone has left the cluster, and an import does not list it. */
+/**
+ * Returns the state in a `state=` comment. `Up` is the default, and an import does not list a Tombstone, so both are
+ * ignored.
+ */
 function shownBy(directive: Directive): ShownState | undefined {
   const state = stateOfWord(directive.value);
   if (state === undefined || state === 'Up' || state === 'Tombstone') return undefined;

@@ -1,6 +1,6 @@
 /**
- * A cheap look at a text before it is parsed. `false` is certain: what has none of these words is none of our
- * files, however it is spelt; `true` says only that it is worth parsing. Linear in the text.
+ * Returns whether a text is worth parsing, in linear time. If it returns false, the text is certainly none of our
+ * formats.
  */
 export function mayBeOurs(path: string, text: string): boolean {
   if (/\.jsonc?$/i.test(path)) return jsonWords.test(text);
@@ -8,24 +8,27 @@ export function mayBeOurs(path: string, text: string): boolean {
   return ourNames.test(path) || ourWords.test(text) || jsonWords.test(text);
 }
 
-/** Whether a text may hold objects of TiDB Operator; `false` is certain. */
+/** Returns whether a text may hold objects of TiDB Operator. If it returns false, the text certainly has none. */
 export function mayBeManifest(text: string): boolean {
   return /\bpingcap\.com\b/.test(text);
 }
 
-/** Plans, scenarios and settings are known by their names, too. */
+/** Matches the file names of plans, scenarios and settings. */
 const ourNames = /\.(?:plan|scenario|regionwise)\.ya?ml$/i;
 
 /**
- * The sections of TiUP, or what they end in where they are misspelt; the kinds of TiDB Operator; the keys that
- * a plan or a scenario cannot do without.
+ * Matches TiUP's sections (or their endings, for misspelt names), TiDB Operator's kinds, and the essential keys of
+ * plans and scenarios.
  */
 const ourWords =
   /server|_masters|_workers|alertmanagers|monitored|TidbCluster|pingcap|workload|objectives|events/i;
 
-/** JSON is everywhere, and most of it has a server in it: only what rules, groups and topologies cannot do without. */
+/**
+ * Matches the essential keys of rules, groups and topologies. It is stricter than `ourWords`, as much JSON contains
+ * "server".
+ */
 const jsonWords =
   /(?:group_id|label_constraints|location_labels|is_witness|\boverride|_servers)["']?\s*:|TidbCluster/i;
 
-/** Policies, what they are attached to, and TiFlash replicas; nothing else of SQL is ours. */
+/** Matches the SQL that Regionwise reads: placement policies, their attachments, and TiFlash replicas. */
 const sqlWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;

@@ -1,6 +1,6 @@
 /**
- * What the admission webhook of TiDB Operator v1 refuses beyond the validation of its controller. It is off unless the
- * chart sets `admissionWebhook.create` and `admissionWebhook.validation.pingcapResources`.
+ * Models the checks that the admission webhook of TiDB Operator v1 adds to the controller's validation. The webhook
+ * is off unless the chart sets `admissionWebhook.create` and `admissionWebhook.validation.pingcapResources`.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -34,7 +34,7 @@ const instance = tr(
   'The label app.kubernetes.io/instance tells TiDB Operator which objects are the cluster’s, so it must not change.',
 );
 
-/** What is refused when the cluster is created. */
+/** Returns the webhook's errors for the creation of a cluster. */
 export function refusedAtCreation(root: MapNode): Finding[] {
   const pair = find(root, 'spec');
   const spec = asMap(pair?.value);
@@ -48,7 +48,7 @@ export function refusedAtCreation(root: MapNode): Finding[] {
   }
   for (const name of own) {
     const component = componentOf(spec, name);
-    // The schema fills in a base image where none is written.
+    // The schema has a default for a missing base image, so only an empty one is an error.
     const baseImage = find(component?.map, 'baseImage');
     if (baseImage !== undefined && textOf(component?.map, 'baseImage') === '') {
       refuse(valuePlace(baseImage), empty, `spec.${name}.baseImage`);
@@ -61,7 +61,7 @@ export function refusedAtCreation(root: MapNode): Finding[] {
   return findings;
 }
 
-/** What is refused when `old` becomes `root`. */
+/** Returns the webhook's errors for the update from `old` to `root`. */
 export function refusedAtUpdate(root: MapNode, old: MapNode): Finding[] {
   const spec = mapAt(root, 'spec');
   const before = mapAt(old, 'spec');
@@ -77,7 +77,7 @@ export function refusedAtUpdate(root: MapNode, old: MapNode): Finding[] {
 function checkInstanceLabel(root: MapNode, old: MapNode): Finding[] {
   const labels = (map: MapNode) => mapAt(map, 'metadata', 'labels');
   const key = 'app.kubernetes.io/instance';
-  // Without the label the cluster's name stands in for it.
+  // Without the label, the cluster's name is used.
   const nameOf = (map: MapNode) => textOf(labels(map), key) ?? textAt(mapAt(map, 'metadata'), 'name');
   if (nameOf(root) === nameOf(old)) return [];
   const pair = find(labels(root), key);
@@ -89,7 +89,7 @@ function checkPdConfig(pd: MapNode | undefined, old: MapNode | undefined, head: 
   if (pd === undefined || old === undefined) return [];
   const findings: Finding[] = [];
   const node = find(pd, 'config')?.value;
-  // The first configuration is compared with nothing; the loss of one is told by itself.
+  // A first configuration has nothing to be compared with, and `checkKept` reports a removed configuration.
   if (node === undefined || find(old, 'config')?.value === undefined) return [];
   const [now, before] = [configValues(node), configValues(find(old, 'config')?.value)];
   for (const name of ['schedule', 'replication']) {
@@ -108,7 +108,7 @@ function checkPdConfig(pd: MapNode | undefined, old: MapNode | undefined, head: 
   return findings;
 }
 
-/** A list of at most one text. */
+/** Returns whether a node is a list of at most one string. */
 function isOneName(names: YamlNode): boolean {
   if (names.kind !== 'sequence' || names.items.length > 1) return false;
   const name = asScalar(names.items[0]);
@@ -122,7 +122,7 @@ function checkBootstrap(tidb: MapNode | undefined, old: MapNode | undefined): Fi
   return [problem('operator/update', scalar, bootstrap, {}, `spec.tidb.${key}`)];
 }
 
-/** The new way to name images and configuration may not be left again. */
+/** Reports the removal of `version`, `baseImage` or `config`. Once set, these fields must stay. */
 function checkKept(spec: MapNode | undefined, before: MapNode | undefined, head: Place): Finding[] {
   const findings: Finding[] = [];
   const filled = (map: MapNode | undefined, key: string) => (textOf(map, key) ?? '') !== '';

@@ -1,4 +1,4 @@
-/** A cluster with what its PD says: PD's settings and labels outrank the file. */
+/** Applies the state from PD's dumps to a cluster. PD's settings and labels override those of the file. */
 
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/tree/node';
@@ -13,9 +13,9 @@ import { matchStores } from './match';
 import { dumpedPodId } from './match-pods';
 
 /**
- * What file and dump agree on keeps its place in the file; where they differ, the dump's value stands, with its
- * place in the dump. Stores that the file does not have are added; `running` tells which those are, and which
- * of the file PD does not have.
+ * Returns the cluster with the dumped state. A value that is equal in both keeps its place in the file. Otherwise the
+ * dump's value and place are used. Stores that only PD has are added, and `running` lists the stores that either side
+ * lacks.
  */
 export function withState(cluster: Cluster, state: RunningState): Cluster {
   const { storeOf, others } = matchStores(cluster, state.stores ?? []);
@@ -55,7 +55,7 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
   };
 }
 
-/** Where an import has not seen PD's settings, a dump of the rules gives them: PD keeps pd/default in step with them. */
+/** Fills in replication settings that an import has not seen from the dumped rule pd/default, which PD keeps in sync. */
 function withDefaultRule({ replication, shown, placement }: Cluster): Replication {
   const found = placement?.ruleFiles
     .flatMap(({ isDump, rules }) => (isDump === true ? rules : []))
@@ -76,13 +76,13 @@ function withDefaultRule({ replication, shown, placement }: Cluster): Replicatio
   };
 }
 
-/** A store of the file that PD should know: not one that is to be added, nor a Compute Node, which holds no Regions. */
+/** Returns whether PD should list an instance as a store. New stores of a scale-out and Compute Nodes are not expected. */
 function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningState): boolean {
   if (stores === undefined || cluster.kind === 'tiup-scale-out') return false;
   return instance.role === 'tikv' || (instance.role === 'tiflash' && instance.tiflashMode !== 'compute');
 }
 
-/** The version that all stores have, where no file says one. */
+/** Returns the cluster's version. If no file states it, uses the dump's cluster version or the oldest store's version. */
 function versionOf({ version }: Cluster, { config, stores = [] }: RunningState): Sourced<string> {
   if (version.origin !== 'default') return version;
   const stated = scalarAt(config, 'cluster-version');
@@ -90,7 +90,7 @@ function versionOf({ version }: Cluster, { config, stores = [] }: RunningState):
   return { value: `v${stated.text.replace(/^v/, '')}`, origin: 'state', at: stated };
 }
 
-/** PD's cluster version is that of its oldest store (`OnStoreVersionChange` of tikv/pd). */
+/** Returns the version of the oldest store, which is PD's cluster version (`OnStoreVersionChange` of tikv/pd). */
 function oldestVersion(stores: readonly RunningStore[]): Sourced<string> | undefined {
   let oldest: Sourced<string> | undefined;
   for (const { version = '', state, at } of stores) {
@@ -117,17 +117,17 @@ function withStore(instance: Instance, store: RunningStore | undefined): Instanc
   };
 }
 
-/** Dumps print four digits. */
+/** Returns whether two sizes are equal within the four digits that dumps print. */
 function isNear(one: number, other: number | undefined): boolean {
   return other !== undefined && Math.abs(one - other) <= 0.001 * one;
 }
 
-/** Without those that TiFlash sets itself, to be told from TiKV. */
+/** Returns a store's labels without the engine labels that TiFlash sets itself. */
 export function placeLabels({ labels }: RunningStore): readonly Label[] {
   return labels.filter(({ key }) => !/^(?:engine|engine_role|exclusive-engine)$|^\$/.test(key));
 }
 
-/** The order of labels means nothing. */
+/** Returns whether two lists have the same labels, in any order. */
 export function sameLabels(one: readonly Label[], other: readonly Label[]): boolean {
   const texts = (labels: readonly Label[]) => labels.map(({ key, value }) => `${key}\n${value}`).sort();
   return texts(one).join('\n\n') === texts(other).join('\n\n');
@@ -142,7 +142,7 @@ function unlistedStore(store: RunningStore, cluster: Cluster, { stores = [] }: R
   };
 }
 
-/** A store or member that only a dump has. `dumped` are all of its kind in that dump. */
+/** Returns an instance for a store or a member that only a dump lists. `dumped` are all entries of that dump. */
 export function unlistedInstance(
   role: Role,
   { address, at }: Pick<RunningStore, 'address' | 'at'>,
@@ -167,7 +167,7 @@ export function unlistedInstance(
   };
 }
 
-/** Setting by setting: PD's, where the dump has it and the file says another. */
+/** Returns the effective replication settings. A dumped value replaces the file's value if they differ. */
 function inForce(written: Replication, config: MapNode): Replication {
   const now = readReplication([config]);
   const one = <T>(path: string, own: Sourced<T>, dumped: Sourced<T>): Sourced<T> => {

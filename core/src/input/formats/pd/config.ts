@@ -1,21 +1,18 @@
-/** `pd-ctl config show [all]`: the settings that PD obeys, whatever its file says. */
+/** Reads the output of `pd-ctl config show [all]`: PD's effective settings, which may differ from its file. */
 
 import type { MapNode, Pair } from '../../../base/text/tree/node';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 
-/** Keys of `config show replication`, which comes without its section. */
+/** Matches the keys of `config show replication`, whose output has no section header. */
 const replicationKeys =
   /^(?:max-replicas|location-labels|isolation-level|strictly-match-label|enable-placement-rules(?:-cache)?)$/;
 
-/** The section of a key that was printed without one. */
+/** Returns the section of a key that was printed without a section. */
 export function sectionOfSetting(key: string): 'replication' | 'schedule' {
   return replicationKeys.test(key) ? 'replication' : 'schedule';
 }
 
-/**
- * The dump as sections. Older versions print those of `schedule` alone and without a section, as does
- * `config show schedule`.
- */
+/** Returns the dump as a map of sections. Older versions and `config show schedule` print the keys without a section. */
 export function readConfig(root: MapNode): MapNode {
   const sections = ['replication', 'schedule', 'pd-server'];
   if (sections.some((name) => mapAt(root, name) !== undefined)) return root;
@@ -37,7 +34,7 @@ export function readConfig(root: MapNode): MapNode {
   };
 }
 
-/** The settings of both, field by field. Where both have a value, that of `one` counts. */
+/** Merges two configurations field by field. If both have a value, that of `one` wins. */
 export function mergeConfigs(one: MapNode, other: MapNode): MapNode {
   const own = one.pairs.map((pair) => {
     const [map, more] = [asMap(pair.value), mapAt(other, pair.key.text)];
@@ -46,7 +43,7 @@ export function mergeConfigs(one: MapNode, other: MapNode): MapNode {
   return { ...one, pairs: [...own, ...other.pairs.filter(({ key }) => find(one, key.text) === undefined)] };
 }
 
-/** Whether a setting has different values in the two. */
+/** Returns whether any setting has different values in the two configurations. */
 export function configsDiffer(one: MapNode, other: MapNode): boolean {
   return one.pairs.some(({ key, value }) => {
     const more = find(other, key.text)?.value;

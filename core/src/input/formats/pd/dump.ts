@@ -1,4 +1,4 @@
-/** One file of a folder of dumps: what it holds, and what is wrong with it. */
+/** Reads and validates one file of a folder of dumps. */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -28,7 +28,7 @@ import { dumpCode, messages } from './messages';
 import { readRegions } from './regions';
 import { readStores } from './stores';
 
-/** What one dump gives. `rules` are read by whoever knows placement rules. */
+/** The content of one dump. `rules` is only a parsed tree, which the reader of placement rules interprets. */
 export type DumpContents =
   | { readonly kind: 'stores'; readonly stores: readonly RunningStore[] }
   | { readonly kind: 'config'; readonly config: MapNode }
@@ -40,18 +40,18 @@ export type DumpContents =
 
 export interface Dump {
   readonly path: string;
-  /** The head of the file, for findings on it as a whole. */
+  /** The start of the file, for findings about the whole file. */
   readonly place: Place;
-  /** Absent where the file is no dump, or a broken one. */
+  /** Undefined if the file is not a dump or is broken. */
   readonly contents?: DumpContents;
-  /** The file is valid JSON that no command of pd-ctl prints. */
+  /** True if the file is valid JSON that no command of pd-ctl prints. */
   readonly isForeign?: true;
   readonly findings: readonly Finding[];
 }
 
 /**
- * Reads a file of a folder of dumps, by its content; its name only says what was expected. Never throws. A dump of
- * Regions may be longer than `text`, which is then the beginning of `whole`.
+ * Reads a dump and never throws. The content decides its kind, and the name only says which kind was expected. A dump
+ * of Regions may be too long for a string. `text` is then only the beginning of `whole`.
  */
 export function readDump(path: string, text: string, whole = wholeText(text)): Dump {
   const block: Block = { path, text, start: 0 };
@@ -69,7 +69,7 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   }
   const { contents, fault, findings } = contentsOf(content, block, from, whole);
   if (fault !== undefined) return tells(broken(block, fault, content));
-  // An empty `regions/check/miss-peer` is good news, and `regions/count` never has a list.
+  // An empty `regions/check/miss-peer` is not an error, and `regions/count` never has a list.
   if (content === 'regions' && contents === undefined && wanted === undefined) return tells();
   if (contents === undefined && findings.length === 0 && wanted !== undefined)
     return tells(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
@@ -89,12 +89,12 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   };
 }
 
-/** These two files hold a part of PD's settings. They are not the usual dump of the settings, which outranks them. */
+/** Recognizes the two files that hold only a part of PD's settings. The full dump of the settings overrides them. */
 function partByName(path: string): DumpKind | undefined {
   return /(?:^|\/)(?:replication|schedule)\.json$/i.test(path) ? 'config' : undefined;
 }
 
-/** Replies that have a meaning only together with the question. */
+/** Reads the replies that can be interpreted only with the file's name, because the name identifies the command. */
 function contentsByName(wanted: DumpKind | undefined, text: string): DumpContents | undefined {
   if (wanted === 'paused' || wanted === 'evict-leader' || wanted === 'grant-leader')
     return readSchedulerDump(wanted, text);
@@ -103,7 +103,7 @@ function contentsByName(wanted: DumpKind | undefined, text: string): DumpContent
     : undefined;
 }
 
-/** Why a file gives nothing; a file of an unknown name may be anything, and nothing is said of it. */
+/** Returns the finding for an unusable file. A file with an unknown name may be unrelated, so it gets no finding. */
 function refusal(
   block: Block,
   from: number,
@@ -126,7 +126,7 @@ function refusal(
     return newFinding(dumpCode.broken, 'error', { block, from: 0, to: 0 }, messages.binary, {
       args: { command },
     });
-  // PD's errors begin like a list: `[500] "…"`, `[PD:apiutil:…]`.
+  // PD's error replies begin like a JSON list: `[500] "…"`, `[PD:apiutil:…]`.
   if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };
@@ -142,13 +142,13 @@ function refusal(
     : newFinding(dumpCode.wrongFile, 'error', at, messages.noDump, { args: { command } });
 }
 
-/** Taking the dump again does not help with these two: the cluster has to change first. */
+/** Returns the message for an error reply. Two errors have their own advice, because repeating the dump does not help. */
 function replyMessage(line: string): Template {
   if (line.includes('ErrNotBootstrapped')) return messages.notBootstrapped;
   return /ErrRedirectNoLeader|no leader/.test(line) ? messages.noLeader : messages.answer;
 }
 
-/** The first place where the text stops being JSON. */
+/** Returns the first JSON syntax error in a text, if any. */
 function faultOf(text: string, from: number): JsonFault | undefined {
   const cursor = new JsonCursor(text, from);
   cursor.skip();
@@ -158,7 +158,7 @@ function faultOf(text: string, from: number): JsonFault | undefined {
 
 function broken(block: Block, { kind, from, to }: JsonFault, content: DumpKind): Finding {
   const template = kind === 'cut' ? messages.cut : messages.stray;
-  // At the end of the text its last character is shown.
+  // For an error at the end of the text, underline the last character.
   const at = { block, from: Math.max(0, Math.min(from, to - 1)), to };
   return newFinding(dumpCode.broken, 'error', at, template, { args: { command: dumpCommands[content] } });
 }
@@ -180,7 +180,7 @@ function contentsOf(
     return { ...(regions === undefined ? {} : { contents: { kind, regions } }), fault, findings };
   }
   const fault = faultOf(block.text, from);
-  // What stands before the JSON is blanked, so that positions stay those of the file.
+  // The text before the JSON is replaced with spaces, so that positions match the file.
   const blank = { ...block, text: ' '.repeat(from) + block.text.slice(from) };
   const root = fault === undefined ? parseJson(blank).documents[0]?.root : undefined;
   const map = asMap(root);
@@ -203,7 +203,7 @@ function contentsOf(
   }
 }
 
-/** `pd-ctl member` and `pd-ctl health`: the PD members as they know one another. */
+/** Reads the PD members from the output of `pd-ctl member` or `pd-ctl health`. */
 function readMembers(root: YamlNode): RunningMember[] {
   const items = asSequence(find(asMap(root), 'members')?.value ?? root)?.items ?? [];
   const leader = textAt(mapAt(asMap(root), 'leader'), 'name');
@@ -225,7 +225,7 @@ type SchedulerDump =
   | { readonly kind: 'paused'; readonly names: readonly string[] }
   | { readonly kind: 'evict-leader' | 'grant-leader'; readonly storeIds: readonly number[] };
 
-/** Returns undefined if the text is not such a dump. */
+/** Reads the reply to a scheduler command. Returns undefined if the text is not of this kind. */
 function readSchedulerDump(kind: SchedulerDump['kind'], text: string): SchedulerDump | undefined {
   const value = parseJsonValue(text);
   if (kind === 'paused') {

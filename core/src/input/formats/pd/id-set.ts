@@ -1,11 +1,11 @@
-/** Numbers that were seen: tens of millions of them, in 11 to 21 bytes each. A `Set` takes several times as much. */
+/** A compact hash set for tens of millions of ids, at 11 to 21 bytes each. A `Set` needs several times as much. */
 export class IdSet {
   private size = 0;
-  /** At least a quarter of them are free, which is 0. */
+  /** The hash table. 0 is an empty slot, and at least a quarter of the slots are empty. */
   private slots = new Float64Array(1024);
   private hasZero = false;
 
-  /** False where it was there before. */
+  /** Adds an id. Returns false if the set already had it. */
   add(id: number): boolean {
     if (id === 0) {
       const isNew = !this.hasZero;
@@ -27,10 +27,10 @@ export class IdSet {
   }
 }
 
-/** Where the number is, or would be put. */
+/** Returns the slot that holds an id, or the empty slot in which it belongs. */
 function slotOf(slots: Float64Array, id: number): number {
   const last = slots.length - 1;
-  // Ids come in steps: the product with a large odd number spreads them.
+  // Ids are evenly spaced, so multiply by a large odd number to spread them.
   const mixed = Math.imul(id, 0x9e3779b1);
   let slot = (mixed ^ (mixed >>> 15)) & last;
   while (slots[slot] !== 0 && slots[slot] !== id) slot = (slot + 1) & last;

@@ -1,4 +1,4 @@
-/** What a dump of pd-ctl holds, by its content and by its name. */
+/** The kinds of pd-ctl dump. This file detects the kind from the content and from the file's name. */
 import { JsonCursor } from '../../../base/text/json/cursor';
 
 export const dumpKinds = [
@@ -14,7 +14,7 @@ export const dumpKinds = [
 ] as const;
 export type DumpKind = (typeof dumpKinds)[number];
 
-/** The command that makes each. */
+/** The command that produces each kind of dump. */
 export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   stores: 'pd-ctl store',
   config: 'pd-ctl config show all',
@@ -27,7 +27,7 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   rules: 'pd-ctl config placement-rules rule-bundle load --out=',
 };
 
-/** `one`: the answer for a single store or Region, which says nothing of the others. */
+/** The kind that is detected from the content. `one` is the reply for a single store or Region, which is not usable. */
 export type DumpContent = Exclude<DumpKind, 'paused' | 'evict-leader' | 'grant-leader'> | 'one' | undefined;
 
 const deciding: readonly (readonly [string, DumpContent])[] = [
@@ -46,7 +46,7 @@ const deciding: readonly (readonly [string, DumpContent])[] = [
   ['start_key', 'one'],
 ];
 
-/** Reads no further than to the first key that decides. A list at the top can only be of rules or of members' health. */
+/** Detects a dump's kind from its first distinctive key. A top-level list can only be rules or the health of members. */
 export function contentOf(text: string, from: number): DumpContent {
   const cursor = new JsonCursor(text, from);
   const kind = cursor.kind();
@@ -81,16 +81,13 @@ const names: readonly (readonly [RegExp, DumpKind])[] = [
   [/^(?:config-)?(?:placement-?)?rules?(?:-bundles?)?$/, 'rules'],
 ];
 
-/** What `state/store.json` should hold; undefined for names that say nothing. */
+/** Returns the kind that a file's name suggests, as for `state/store.json`, or undefined if the name is unknown. */
 export function kindByName(path: string): DumpKind | undefined {
   const stem = (path.split('/').at(-1) ?? '').replace(/\.json$/i, '').toLowerCase();
   return names.find(([pattern]) => pattern.test(stem.replaceAll('_', '-')))?.[1];
 }
 
-/**
- * Where the JSON begins: `tiup ctl` writes a line about itself before it, and editors of Windows a byte order
- * mark.
- */
+/** Returns the offset at which the JSON begins, after any byte order mark and the banner line of `tiup ctl`. */
 export function jsonStart(text: string): number {
   const found = /^[\s\uFEFF]*(?:Starting component [^\n]*\n\s*)?/.exec(text);
   return found?.[0].length ?? 0;

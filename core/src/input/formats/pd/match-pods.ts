@@ -1,4 +1,4 @@
-/** Which of the addresses in a dump belongs to which Pod of a manifest. */
+/** Matches the addresses in a dump with the Pods of a manifest. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Cluster, Instance } from '../../cluster/cluster';
@@ -6,11 +6,11 @@ import { mayBeSamePod, parsePodAddress, parsePodId, podIds } from '../operator/p
 
 interface Addressed {
   readonly address: string;
-  /** Of a Pod that kubectl lists by its name alone. */
+  /** The namespace of a Pod that kubectl lists only by its name. */
   readonly owner?: { readonly namespace: string };
 }
 
-/** Of several that fit a Pod, it gets the first in the cluster's namespace, else the first. None is given twice. */
+/** Returns the dumped entry of each Pod. An entry in the cluster's namespace is preferred, and none is used twice. */
 export function matchPods<T extends Addressed>(
   { kind, kubernetes }: Cluster,
   pods: readonly Instance[],
@@ -43,7 +43,7 @@ export function matchPods<T extends Addressed>(
     give(instance, namesakes.filter(fits));
   }
   if (kind !== 'operator-v2') return matched;
-  // TiDB Operator 2 draws the end of a Pod's name, so a group's Pods are matched in turn.
+  // TiDB Operator 2 gives each Pod's name a random suffix, so a group's Pods are matched in order.
   const byGroup = groupBy(all, ({ pod }) => stemOf(pod));
   for (const instance of pods) {
     if (!matched.has(instance)) give(instance, byGroup.get(stemOf(instance.id)) ?? []);
@@ -55,7 +55,7 @@ function stemOf(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));
 }
 
-/** The id of a Pod that only a dump has, among the others of that dump. The address itself where it is no Pod's. */
+/** Returns an id, unique within the dump, for a Pod that only the dump lists. Returns any other address unchanged. */
 export function dumpedPodId(address: string, dumped: readonly Addressed[]): string {
   const own = parsePodAddress(address);
   return own === undefined

@@ -1,4 +1,4 @@
-/** Which store of PD is which instance of the file. */
+/** Matches PD's stores and members with the instances of a file. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -9,7 +9,7 @@ import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
 import { matchPods } from './match-pods';
 
-/** A node as a program lists it. */
+/** A node in the output of a program. */
 interface PrintedNode {
   readonly component: Instance['role'];
   readonly address: string;
@@ -17,12 +17,12 @@ interface PrintedNode {
 
 export interface Matched {
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
-  /** Stores that no instance is. */
+  /** The stores that match no instance. */
   readonly others: readonly RunningStore[];
 }
 
 export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): Matched {
-  // Of two stores with one address, the one that lives answers there.
+  // If two stores have the same address, prefer the store that is not a Tombstone.
   const byAddress = new Map<string, RunningStore>();
   const living = (store: RunningStore) => (store.state === 'Tombstone' ? 1 : 0);
   for (const store of [...stores].sort((a, b) => living(b) - living(a)))
@@ -46,7 +46,7 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
   return { storeOf, others: stores.filter((store) => !taken.has(store)) };
 }
 
-/** The PD member that an instance is: by its address or Pod, else by its name. */
+/** Returns the PD member of an instance, matched by address or Pod, or else by name. */
 export function memberOf(cluster: Cluster, { role, name, id }: Instance): RunningMember | undefined {
   const members = role === 'pd' ? cluster.running?.state.members : undefined;
   if (members === undefined) return undefined;
@@ -57,7 +57,7 @@ export function memberOf(cluster: Cluster, { role, name, id }: Instance): Runnin
   );
 }
 
-/** Finds the instance of each node that a program lists: by its component, and by its address or the name of its Pod. */
+/** Returns a function that finds the instance of each listed node, by its component and its address or Pod name. */
 export function instanceFinder(
   cluster: Cluster,
   nodes: readonly PrintedNode[],
@@ -78,24 +78,24 @@ export function instanceFinder(
     pods.length > 0 ? ofPods.get(node) : byName.get(`${node.component} ${plain(node.address)}`);
 }
 
-/** By the Pod's id. */
+/** Returns the PD member of each Pod, by the Pod's id. */
 const membersOfPods = remembered((cluster: Cluster): ReadonlyMap<string, RunningMember> => {
   const pods = cluster.instances.filter(({ role, host }) => role === 'pd' && host === undefined);
   const matched = matchPods(cluster, pods, cluster.running?.state.members ?? []);
   return new Map([...matched].map(([{ id }, member]) => [id, member]));
 });
 
-/** PD has an IPv6 address in brackets, an instance's id does not. */
+/** Normalizes an address. PD writes an IPv6 address in brackets, but an instance's id does not. */
 function plain(address: string): string {
   return address.toLowerCase().replace(/[[\]]/g, '');
 }
 
-/** The address under which PD lists the store of an instance. */
+/** Returns the address under which PD lists the store of an instance. */
 export function storeAddressOf(instance: Instance): string {
   return addressesOf(instance)[0] ?? instance.id;
 }
 
-/** What an instance may be known by: what it advertises, else its own address. */
+/** Returns the addresses that PD may have for an instance: the advertised addresses, and then its own. */
 function addressesOf(instance: Instance): string[] {
   const advertised = [
     ...(instance.role === 'tikv'
@@ -111,7 +111,7 @@ function addressesOf(instance: Instance): string[] {
   return [...advertised, ownAddress(instance)];
 }
 
-/** TiFlash is known to PD by the port of its service, and not by the one that names it. */
+/** Returns an instance's own address. PD lists TiFlash with its service port, and not with the port in its id. */
 function ownAddress(instance: Instance): string {
   const { host, role } = instance;
   if (role !== 'tiflash' || host === undefined) return instance.id;

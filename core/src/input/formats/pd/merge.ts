@@ -1,4 +1,4 @@
-/** Two dumps of one kind as one. */
+/** Merges two dumps of the same kind. */
 
 import { isWorse } from '../../cluster/shown';
 import { configsDiffer, mergeConfigs } from './config';
@@ -6,11 +6,11 @@ import type { DumpContents } from './dump';
 
 export interface Merged {
   readonly contents: DumpContents;
-  /** Both give a setting or a state, and not the same. */
+  /** True if the dumps disagree on a setting or a state. */
   readonly differ: boolean;
 }
 
-/** Where they differ `one` counts, but the worse state of a node always does. Undefined for kinds that do not merge. */
+/** Merges two dumps. For a setting `one` wins, and for a node the worse state. Undefined for kinds that cannot be merged. */
 export function mergeContents(one: DumpContents, other: DumpContents): Merged | undefined {
   if (one.kind === 'config' && other.kind === 'config') {
     const config = mergeConfigs(one.config, other.config);

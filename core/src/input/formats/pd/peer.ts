@@ -1,4 +1,4 @@
-/** A peer of a Region in PD's JSON, read in passing. */
+/** Reads a peer of a Region from PD's JSON with a streaming cursor. */
 
 import type { JsonCursor } from '../../../base/text/json/cursor';
 import type { Peer, PeerRole } from '../../../engines/placement/model/region';
@@ -12,7 +12,7 @@ const roleNames: Readonly<Record<string, PeerRole>> = {
   '3': 'demotingVoter',
 };
 
-/** `{"id": 4, "store_id": 1, "role_name": "Voter"}`; what is no object counts as a peer of no store. */
+/** Reads a peer such as `{"id": 4, "store_id": 1, "role_name": "Voter"}`. A value that is not an object gives store id 0. */
 export function readPeer(cursor: JsonCursor): Peer {
   let id = 0;
   let storeId = 0;
@@ -38,7 +38,7 @@ export function readPeer(cursor: JsonCursor): Peer {
   return { id, storeId, role, isWitness };
 }
 
-/** Numbers may stand in quotes. */
+/** Reads a number, which may be in quotes. Returns 0 for any other value. */
 export function numberAt(cursor: JsonCursor): number {
   const kind = cursor.kind();
   if (kind === 'string') return Number(cursor.string());

@@ -1,4 +1,4 @@
-/** One Region of a dump in full, as the engine takes it: keys, peers that lag and peers that are down. */
+/** Reads complete Regions from a dump for the placement engine, including keys, pending peers and down peers. */
 
 import { JsonCursor } from '../../../base/text/json/cursor';
 import type { LongText } from '../../../base/text/tree/long-text';
@@ -6,13 +6,13 @@ import type { DownPeer, Peer, Region } from '../../../engines/placement/model/re
 import type { RunningRegions } from '../../cluster/running';
 import { numberAt, readPeer } from './peer';
 
-/** The Region of a row of the columns; undefined beyond the last one. */
+/** Returns the Region at a row of the columns, or undefined if there is no such row. */
 export function regionAt({ offsets, text }: RunningRegions, row: number): Region | undefined {
   const offset = offsets[row];
   return offset === undefined ? undefined : readRegion(cursorAt(text, offset));
 }
 
-/** All Regions of the columns in their order, in one pass through the dump. */
+/** Yields all Regions of the columns in order, in one pass through the dump. */
 export function* regionsOf({ count, offsets, text }: RunningRegions): Generator<Region, void, undefined> {
   const cursor = cursorAt(text, offsets[0] ?? 0);
   for (let row = 0; row < count && cursor.fault === undefined; cursor.item()) {
@@ -56,19 +56,19 @@ function readRegion(cursor: JsonCursor): Region {
   return found;
 }
 
-/** A Region without a leader has an empty object there. */
+/** Returns null for the empty object that PD prints if a Region has no leader. */
 function leaderOf(peer: Peer): Peer | null {
   return peer.storeId === 0 ? null : peer;
 }
 
-/** Hexadecimal in capitals. */
+/** Reads a hexadecimal key in lower case. PD prints it in upper case. */
 function keyAt(cursor: JsonCursor): string {
   if (cursor.kind() === 'string') return cursor.string().toLowerCase();
   cursor.skip();
   return '';
 }
 
-/** `null` stands for an empty list. */
+/** Reads a list. `null` is read as an empty list. */
 function listAt<T>(cursor: JsonCursor, read: (cursor: JsonCursor) => T): readonly T[] {
   if (cursor.kind() !== 'array') {
     cursor.skip();
@@ -80,7 +80,7 @@ function listAt<T>(cursor: JsonCursor, read: (cursor: JsonCursor) => T): readonl
   return items;
 }
 
-/** `{"down_seconds": 3600, "peer": {…}}`. */
+/** Reads an entry such as `{"down_seconds": 3600, "peer": {…}}`. */
 function readDownPeer(cursor: JsonCursor): DownPeer {
   let peerId = 0;
   let downSeconds = 0;

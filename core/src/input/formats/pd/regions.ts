@@ -1,4 +1,4 @@
-/** `pd-ctl region`: every Region with its peers. Read in one pass, into columns. */
+/** Reads the output of `pd-ctl region` in one pass, and stores the Regions and their peers in columns. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
@@ -19,7 +19,7 @@ export interface ReadRegions {
   readonly findings: readonly Finding[];
 }
 
-/** `text` is read to its end, from where its JSON begins; `block` has its head. */
+/** Reads all Regions of `text`, whose JSON begins at `from`. `block` holds the beginning of the text, for places. */
 export function readRegions(block: Block, from: number, text: LongText): ReadRegions {
   const cursor = new JsonCursor('', 0, text.from(from), from);
   const table = new Table();
@@ -54,11 +54,11 @@ export function readRegions(block: Block, from: number, text: LongText): ReadReg
   return { regions: listed === 0 ? undefined : table.columns(place, text), fault: undefined, findings };
 }
 
-/** The Regions read so far; of those listed twice, the first counts. */
+/** The Regions that have been read so far. If a Region is listed twice, the first entry is kept. */
 class Table {
   listed = 0;
   repeats = 0;
-  /** The first Region that was listed again. */
+  /** The id of the first Region that was listed twice. */
   twice: number | undefined;
   private readonly seen = new IdSet();
   private readonly ids = new Column(Float64Array);
@@ -67,13 +67,13 @@ class Table {
   private readonly stores = new Column(Float64Array);
   private readonly roles = new Column(Uint8Array);
 
-  /** A peer of the Region that is added next. */
+  /** Adds a peer to the Region that is added next. */
   addPeer(peer: Peer): void {
     this.stores.push(peer.storeId);
     this.roles.push(roleIndex(peer));
   }
 
-  /** `offset`: where its object begins. */
+  /** Adds a Region. `offset` is the start of its object in the dump. */
   add(id: number, offset: number): void {
     const start = this.peersBefore;
     this.listed++;
@@ -90,7 +90,7 @@ class Table {
     this.peersBefore = this.stores.length;
   }
 
-  /** Peers of the Regions that were added. */
+  /** The number of peers of the Regions that have been added. */
   private peersBefore = 0;
 
   columns(place: Place, text: LongText): RunningRegions {
@@ -126,7 +126,7 @@ function readRegion(cursor: JsonCursor, table: Table): void {
   if (cursor.fault === undefined) table.add(id, offset);
 }
 
-/** A witness that votes is told from the voters that hold data. */
+/** Returns the index of a peer's role. A voting witness has its own role, because it holds no data. */
 function roleIndex({ role, isWitness }: Peer): number {
   return isWitness && role === 'voter' ? witness : indexOfRole[role];
 }

@@ -1,4 +1,4 @@
-/** The dumps of one moment together: what they tell of the cluster. */
+/** Combines the dumps that were taken at one time into the running state of a cluster. */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -10,14 +10,17 @@ import { mergeContents } from './merge';
 import { dumpCode, messages } from './messages';
 
 export interface ReadState {
-  /** Absent where none of the files tells anything. */
+  /** Undefined if none of the files is usable. */
   readonly state: RunningState | undefined;
   readonly findings: readonly Finding[];
 }
 
 type Of<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
-/** Puts dumps together. Settings merge field by field, stores and members one by one; of other kinds the best is used. */
+/**
+ * Combines dumps. Settings merge field by field, and stores and members one by one. Of other kinds, the best dump is
+ * used.
+ */
 export function stateOf(dumps: readonly Dump[]): ReadState {
   const findings: Finding[] = [];
   const first = new Map<string, Dump>();
@@ -31,7 +34,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     }
     const merged = mergeContents(before.contents, contents);
     if (merged !== undefined) first.set(contents.kind, { ...before, contents: merged.contents });
-    // All rule groups that are dumped one by one count.
+    // Rule groups may be dumped into one file each, so those files are not duplicates.
     if (merged === undefined ? contents.kind === 'rules-off' || isOneGroup(dump) : !merged.differ) continue;
     const template = merged === undefined ? messages.twice : messages.differ;
     findings.push(
@@ -61,7 +64,10 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   return { state, findings };
 }
 
-/** The file with the usual name, then the one that tells most: `regions/check/down-peer` or `config/replicate` is only a part. */
+/**
+ * Sorts the file with the usual name first, and then the largest. `regions/check/down-peer` or `config/replicate` is
+ * partial.
+ */
 function bestFirst(one: Dump, other: Dump): number {
   const isNamed = ({ path, contents }: Dump) => Number(kindByName(path) === contents?.kind);
   const size = ({ contents, place }: Dump) =>
@@ -73,13 +79,13 @@ function isOneGroup({ contents }: Dump): boolean {
   return contents?.kind === 'rules' && contents.root.kind === 'map';
 }
 
-/** The dumps of rules that another one in their folder replaces. */
+/** Returns the dumps of rules that a better dump in the same folder replaces. */
 export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
   const [best, ...others] = dumps.filter(({ contents }) => contents?.kind === 'rules').sort(bestFirst);
   return best === undefined || isOneGroup(best) ? [] : others;
 }
 
-/** Stores with peers that `pd-ctl store` does not list; it leaves out those that are Tombstone. */
+/** Reports stores that have peers but are missing from `pd-ctl store`, which omits Tombstone stores. */
 function regionFindings(regions: RunningRegions, stores: readonly RunningStore[] | undefined): Finding[] {
   if (stores === undefined) {
     return [newFinding(dumpCode.orphan, 'warning', regions.place, messages.needsStores)];

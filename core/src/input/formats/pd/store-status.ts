@@ -1,4 +1,4 @@
-/** What `pd-ctl store` says of a store's heartbeat and of PD's books. */
+/** Reads the status fields of a store from the output of `pd-ctl store`. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
@@ -7,7 +7,7 @@ import type { RunningStatus } from '../../cluster/running';
 
 type Numbers = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isBusy'>;
 
-/** PD's names; weights that are not printed are 1. */
+/** PD's key for each numeric field. A weight that is not printed is 1. */
 const numbers: Readonly<Record<keyof Numbers, string>> = {
   leaderSizeMib: 'leader_size',
   regionSizeMib: 'region_size',
@@ -49,7 +49,10 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
   };
 }
 
-/** A time as Go prints it (`2026-08-01T10:00:00.123456789+08:00`), else nanoseconds since 1970. PD prints year 1 for never. */
+/**
+ * Returns milliseconds since 1970, from a time as Go prints it (`2026-08-01T10:00:00.123456789+08:00`) or else from
+ * nanoseconds. PD prints the year 1 for "never", which gives undefined.
+ */
 function momentOf(printed: string, nanoseconds: string): number | undefined {
   const short = printed.replace(/(\.\d{3})\d+/, '$1');
   const moment = /^\d{4}-\d\d-\d\dT.*(?:Z|[+-]\d\d:\d\d)$/.test(short) ? Date.parse(short) : Number.NaN;

@@ -1,4 +1,4 @@
-/** `pd-ctl store`: the stores as PD knows them. */
+/** Reads the stores from the output of `pd-ctl store`. */
 
 import { repeats } from '../../../base/collections/maps';
 import { present } from '../../../base/collections/present';
@@ -59,12 +59,12 @@ export function readStores(root: MapNode): ReadStores {
   return { stores, findings: [...findings, ...sameAddresses(stores)] };
 }
 
-/** A new PD leader shows sizes of zero until the store's first heartbeat. */
+/** Returns whether a store has not reported yet. A new PD leader shows sizes of zero until the store's first heartbeat. */
 function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore): boolean {
   return state !== 'Up' && capacityBytes === undefined && availableBytes?.value === 0;
 }
 
-/** `count` stands before the list and says how many there are. */
+/** Reports a `count` that differs from the number of listed stores. */
 function countFindings(root: MapNode, found: number): Finding[] {
   const count = scalarAt(root, 'count');
   if (count === undefined || Number(count.text) === found) return [];
@@ -122,7 +122,7 @@ function countOf(node: YamlNode | undefined): number | undefined {
   return Number.isSafeInteger(count) ? count : undefined;
 }
 
-/** `1.5TiB` and its like; a bare number is bytes. */
+/** Reads a size such as `1.5TiB`. A bare number is in bytes. */
 function sizeOf(scalar: ScalarNode | undefined, findings: Finding[]): Sourced<number> | undefined {
   if (scalar === undefined || scalar.text === 'null') return undefined;
   const value = parseReadableSize(scalar.text);
@@ -132,7 +132,7 @@ function sizeOf(scalar: ScalarNode | undefined, findings: Finding[]): Sourced<nu
   return undefined;
 }
 
-/** A list of `{key, value}`, as PD writes it, or a map. */
+/** Reads labels from a list of `{key, value}`, as PD writes them, or from a map. */
 function readLabels(node: YamlNode | undefined): Label[] {
   const pairs = asMap(node)?.pairs.map(({ key, value }) => [key, asScalar(value)] as const);
   const items = asSequence(node)?.items.map((item) => {
@@ -146,7 +146,7 @@ function readLabels(node: YamlNode | undefined): Label[] {
   });
 }
 
-/** By name or number: what PD writes today, then what older and newer ones do. */
+/** The states by name. The next tables cover the numeric states and the node states of other PD versions. */
 const states: Readonly<Record<string, RunningStoreState>> = {
   up: 'Up',
   offline: 'Offline',

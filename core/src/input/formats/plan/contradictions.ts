@@ -1,4 +1,4 @@
-/** Keys of a plan that are each valid, but contradict one another. */
+/** Reports keys of a plan that are each valid but contradict one another. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
@@ -21,10 +21,10 @@ const messages = {
   reads: tr('reads is {reads}, but the statements read {sum}; leave one of them out'),
 };
 
-/** Half a percent is left to rounding. */
+/** The tolerance for rounding in a sum of shares. */
 const slack = 0.005;
 
-/** Errors for keys that are valid alone but contradict each other. */
+/** Returns errors for an unknown zone, mixed currencies, and a budget without prices. */
 export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   const { workload, objectives, sites, catalogue, catalogueName, prices } = plan;
   const findings: Finding[] = [];
@@ -47,7 +47,7 @@ export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   return findings;
 }
 
-/** Findings for shares of statements that do not add up to 100 %. */
+/** Returns errors if the shares of statements do not add up to 100 %, or contradict `reads`. */
 export function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
   const { statements, reads } = workload;
   if (statements === undefined) return [];
@@ -64,7 +64,10 @@ export function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
   return [schemaError(codes.value, reads.at, messages.reads, args)];
 }
 
-/** More cores help one query less and less: twelve times as many made ClickBench 2.8 times as fast. */
+/**
+ * The shortest deadline allowed. More cores have diminishing returns: twelve times as many made ClickBench 2.8 times
+ * as fast.
+ */
 const deadlineLeastMs = 1000;
 
 /** Returns errors for analytic queries that give no load, or whose deadline no cluster can meet. */

@@ -1,11 +1,11 @@
-/** Whether a file is a plan. */
+/** Detects whether a file is a plan. */
 
 import { nearest } from '../../../base/findings/nearest';
 import type { ParsedFile } from '../../../base/text/tree/node';
 import { asMap, entries, find, mapAt } from '../../../base/text/tree/walk';
 import { planTree } from './keys';
 
-/** Words that nobody else has at the top of a file all at once. */
+/** The top-level keys of a plan that other files rarely have in combination. */
 const distinctive = [
   'workload',
   'observed',
@@ -17,8 +17,8 @@ const distinctive = [
 ] as const;
 
 /**
- * A plan has one of our keys, or a slip of one, under a name that ends in `.plan.yaml`; under another name,
- * `workload` or `objectives` with a key of ours below, and another word of ours beside.
+ * Returns whether a file is a plan. A file named `*.plan.yaml` needs one plan key, possibly misspelt. Any other file
+ * needs `workload` or `objectives` with a known key inside, and a second distinctive top-level key.
  */
 export function isPlan(parsed: ParsedFile): boolean {
   const root = asMap(parsed.documents[0]?.root);

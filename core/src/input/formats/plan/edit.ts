@@ -1,4 +1,4 @@
-/** Writes into the plan of a topology. */
+/** Edits the plan of a topology. */
 
 import { syntaxFindings } from '../../../base/findings/syntax';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
@@ -10,10 +10,10 @@ import { absolute } from '../../../base/text/tree/place';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 import type { Plan } from './plan';
 
-/** Stands for a value while its key is written. */
+/** A placeholder for the value while its key is inserted. */
 const mark = 'REGIONWISE_VALUE';
 
-/** The path of the plan that belongs to a topology: `topology.yaml` has `topology.plan.yaml` beside it. */
+/** Returns the path of a topology's plan: `topology.plan.yaml` for `topology.yaml`. */
 export function planPath(topologyPath: string): string {
   return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
 }
@@ -30,7 +30,10 @@ export function setPlanKey(
   return [{ at: { block, from: 0, to: 0 }, newText: `${pairLines(key, value, 0, '\n')}\n` }];
 }
 
-/** A plan's text with a key such as `workload.data`, and the offset at which to type its value. Undefined if it cannot be added. */
+/**
+ * Adds a key such as `workload.data` to a plan's text. Returns the text and the offset for the value, or undefined on
+ * failure.
+ */
 export function withPlanKey(text: string, key: string): { text: string; offset: number } | undefined {
   const path = key.split('.');
   const file = parseFile('plan.yaml', text);
@@ -44,7 +47,7 @@ export function withPlanKey(text: string, key: string): { text: string; offset: 
   return offset < 0 ? undefined : { text: marked.replace(mark, ''), offset };
 }
 
-/** Whether a text has a syntax error, or holds something other than keys. Nothing can be written into it safely. */
+/** Returns whether a text has a syntax error or is not a map, so that it cannot be edited safely. */
 export function isBrokenPlan(text: string): boolean {
   const parsed = parseFile('plan.yaml', text);
   const root = parsed.documents[0]?.root;
@@ -54,7 +57,7 @@ export function isBrokenPlan(text: string): boolean {
   );
 }
 
-/** A typed quantity as YAML: without quotes if it needs none. */
+/** Returns a quantity that the user typed as YAML, with quotes only if it needs them. */
 export function quantityText(text: string): string {
   return /^[\p{L}\d][\p{L}\w ./%]*$/u.test(text) ? text : doubleQuoted(text);
 }

@@ -14,22 +14,25 @@ import { asMap, asSequence, find, mapAt } from '../../../base/text/tree/walk';
 
 /** A value for the plan, as YAML on one line. */
 export interface PlanEntry {
-  /** A number is an item of a list. A list that is not there yet gets one item. */
+  /** The path of keys. A number is a list index. A missing list is created with one item. */
   readonly path: readonly (string | number)[];
   /** An empty text removes the key. */
   readonly yaml: string;
-  /** A key beside the last one of `path`, whose line the entry takes. */
+  /** A sibling of the last key of `path`. The entry replaces that key on its line. */
   readonly insteadOf?: string;
 }
 
-/** The edits would quote a quantity, so they write numbered marks, which the values replace. */
+/** Matches the numbered placeholders that the edits write first. Writing a quantity directly would put it in quotes. */
 const marks = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
 
 const blocked = tr(
   '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
 );
 
-/** Returns the text of the plan at `path` with all entries. Refuses if an alias, a list or a scalar is in the way of one. */
+/**
+ * Returns the text of the plan at `path` with all entries set. Refuses if an alias, a list or a scalar blocks an
+ * entry's path.
+ */
 export function withPlanEntries(path: string, text: string, all: readonly PlanEntry[]): Result<string> {
   const entries = all.filter(({ yaml }) => yaml !== '');
   const marked = entries.map((entry, at) => ({ path: entry.path, yaml: `REGIONWISE_VALUE_${at}` }));
@@ -76,7 +79,7 @@ export function planNodeAt(root: YamlNode | undefined, path: PlanEntry['path']):
   );
 }
 
-/** A comment behind the key stays on its line. */
+/** Removes the key of an entry. A trailing comment stays on its line. */
 function removeKey({ text, documents }: ParsedFile, { path }: PlanEntry): readonly Edit[] {
   const map = asMap(planNodeAt(documents[0]?.root, path.slice(0, -1)));
   const pair = find(map, `${path.at(-1)}`);
@@ -106,7 +109,7 @@ function writeKey(
   return [{ at: end, newText: lead + pairLines(key, nested(below), 0, lineBreak) + lineBreak }];
 }
 
-/** The entries by their first key, each with the rest of its path. */
+/** Groups the entries by their first key, and removes that key from their paths. */
 function byFirstKey(entries: readonly PlanEntry[]): (readonly [string | number, PlanEntry[]])[] {
   return [...groupBy(entries, ({ path }) => path[0] ?? '')].map(([key, below]) => [
     key,
@@ -135,9 +138,9 @@ function editsOf(map: MapNode, key: string, below: readonly PlanEntry[]): readon
 }
 
 function editsBelow(node: YamlNode | undefined, entries: readonly PlanEntry[]): readonly Edit[] {
-  // An edit behind an alias would change the other keys that use its anchor.
+  // An edit through an alias would change the other keys that use its anchor.
   if (node?.kind !== 'map') return [];
-  // Listed keys come first: the last one's new values and the new keys are inserted at the same offset.
+  // Existing keys come first, because the last key's new values and the new keys are inserted at the same offset.
   return byFirstKey(entries)
     .sort(([a], [b]) => Number(!find(node, `${a}`)) - Number(!find(node, `${b}`)))
     .flatMap(([key, rest]) => editsOf(node, `${key}`, rest));

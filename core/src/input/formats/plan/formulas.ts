@@ -1,4 +1,4 @@
-/** Formulas that a plan writes over ours. */
+/** Reads and validates the formulas with which a plan overrides the built-in formulas. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo, newFinding } from '../../../base/findings/finding';
@@ -28,7 +28,7 @@ const messages = {
   shape: tr('Expected a number, an expression or {low, mid, high}'),
 } as const satisfies Readonly<Record<string, Template | Readonly<Record<string, Template>>>>;
 
-/** The formulas as written; those whose shape cannot be one are left out, and told by `checkFormulas`. */
+/** A formula as the plan writes it. `checkFormulas` reports a formula with an invalid shape. */
 export interface WrittenFormula extends PlannedFormula {
   readonly key: ScalarNode;
   readonly node: YamlNode | undefined;
@@ -54,11 +54,11 @@ export function readFormulas(map: MapNode | undefined): readonly WrittenFormula[
   });
 }
 
-/** Names that are no formula, expressions that cannot be read, dimensions that do not fit, circles. */
+/** Reports unknown formula names, invalid expressions, wrong dimensions and cycles. */
 export function checkFormulas(written: readonly WrittenFormula[]): Finding[] {
   const names = formulaNames();
   return written.flatMap((formula) => {
-    // An empty value was told as such.
+    // The schema check reports an empty value.
     if (formula.node === undefined || asScalar(formula.node)?.text === '') return [];
     if (!names.includes(formula.name)) return [unknownFormula(formula, names)];
     if (formula.scalars.length !== 1 && formula.scalars.length !== 3) {
@@ -77,7 +77,7 @@ function unknownFormula({ name, key }: WrittenFormula, names: readonly string[])
   return { ...finding, fixes: [fixTo(key, near)] };
 }
 
-/** An expression must fit every profile that has the formula. */
+/** Checks an expression against every profile that has the formula. */
 function checkScalar(scalar: ScalarNode, name: string): Finding[] {
   for (const profile of profilesOf(name)) {
     const scope = scopeOf(formulasOf[profile], allInputs.values());
@@ -98,7 +98,7 @@ function problemFinding(
   return newFinding('plan/bad-formula', 'error', within(scalar, from, to), template, { args });
 }
 
-/** The part of a scalar, whatever its quotes; the whole of it where that cannot be told. */
+/** Returns the place of a range inside a scalar of any style, or the whole scalar if the range cannot be mapped. */
 function within(scalar: ScalarNode, from: number, to: number): Place {
   const offsets = scalarOffsets(scalar);
   const start = offsets?.[from];
@@ -108,7 +108,7 @@ function within(scalar: ScalarNode, from: number, to: number): Place {
     : { block: scalar.block, from: start, to: end };
 }
 
-/** The names of a circle that an override closes. */
+/** Reports a cycle of formulas that an override creates. */
 function circle(formula: WrittenFormula, written: readonly WrittenFormula[]): Finding[] {
   for (const profile of profilesOf(formula.name)) {
     const expressions = new Map<string, readonly string[]>();

@@ -1,4 +1,4 @@
-/** Every key of a plan file, in the order of the design. */
+/** Lists every key of a plan file. */
 
 import { type KeySpec, keyTree } from '../schema/key-spec';
 import { catalogue } from './keys/catalogue';

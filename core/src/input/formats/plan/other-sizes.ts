@@ -1,10 +1,10 @@
-/** Sizes that people can look up, and how much logical data (one copy with indexes, before compression) each stands for. */
+/** Converts sizes that users can look up into logical data, which is one copy with indexes, before compression. */
 
 import { compressedShare } from '../../../base/facts/compression';
 import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 
-/** Keys of `workload`. Where `data` is absent, the first one that is given stands in for it. */
+/** The alternative size keys of `workload`. If `data` is missing, the first key that is set replaces it. */
 export const otherSizeKeys = ['innodbSize', 'exportSize', 'sizeOnDisk'] as const;
 export type OtherSizeKey = (typeof otherSizeKeys)[number];
 
@@ -15,7 +15,7 @@ export const dataPerDiskByte: Interval = {
   high: 1 / (compressedShare.low * 1.11),
 };
 
-/** The replicas of the cluster whose `sizeOnDisk` was measured. The planned one may have others. */
+/** The assumed replica count of the cluster whose `sizeOnDisk` was measured. The planned cluster may have another count. */
 const measuredReplicas = 3;
 
 interface OtherSize {
@@ -53,7 +53,7 @@ export const otherSizes: Readonly<Record<OtherSizeKey, OtherSize>> = {
   },
 };
 
-/** Returns the bytes that one replica takes on disk, of `data` that was estimated from `sizeOnDisk`. */
+/** Returns the bytes that one replica takes on disk, given the `data` that was estimated from `sizeOnDisk`. */
 export function replicaOnDisk({ low, mid, high }: Interval): Interval {
   const end = (bytes: number, factor: number) => Number((bytes / factor).toPrecision(12));
   return {

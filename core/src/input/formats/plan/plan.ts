@@ -1,4 +1,4 @@
-/** A plan as it is used: what the user said, each value with its place. Quantities are in canonical units. */
+/** Defines the parsed form of a plan. Each value has its place in the file, and quantities are in canonical units. */
 
 import type { CostPerQuery } from '../../../base/facts/query-costs';
 import type { MapNode, Place } from '../../../base/text/tree/node';
@@ -17,19 +17,19 @@ export type Planned<D extends DimensionName> = Sourced<Quantity<D>>;
 export interface Plan {
   readonly path: string;
   readonly place: Place;
-  /** As it is written, for rules that speak of a key. */
+  /** The plan's YAML tree, for rules that point at a key. */
   readonly root: MapNode | undefined;
   readonly version?: Sourced<string>;
   readonly workload: Workload;
   readonly observed: Observed;
   readonly objectives: Objectives;
   readonly backups: Backups;
-  /** By component, and `default`. */
+  /** The hardware by component, and under `default` for all others. */
   readonly hardware: ReadonlyMap<string, Hardware>;
-  /** By address, as the topology writes it. */
+  /** The machines by their address, as the topology writes it. */
   readonly hosts: ReadonlyMap<string, HostPlan>;
   readonly sites: readonly Site[];
-  /** Empty where the plan has none, or names a built-in one. */
+  /** Empty if the plan has no catalogue or names a built-in catalogue. */
   readonly catalogue: readonly CatalogueMachine[];
   /** The built-in catalogue that the plan names. */
   readonly catalogueName?: Sourced<string>;
@@ -37,7 +37,7 @@ export interface Plan {
   readonly sharing: readonly string[];
   /** The proxy in front of TiDB that is part of the cluster. */
   readonly proxy?: Sourced<string>;
-  /** `production` or `test`: which machines a design may take. */
+  /** `production` or `test`. It decides which machines a design may use. */
   readonly environment?: Sourced<string>;
   readonly network: Network;
   readonly failures: Failures;
@@ -48,29 +48,29 @@ export interface Plan {
 }
 
 export interface Workload {
-  /** Logical: one copy with indexes, before compression. */
+  /** The logical size: one copy with indexes, before compression. */
   readonly data?: Planned<'bytes'>;
-  /** The key that `data` is estimated from, where the plan gives another size. */
+  /** The key that `data` is estimated from, if the plan gives another size instead. */
   readonly dataFrom?: OtherSizeKey;
-  /** What is read often: bytes as in `data`, or a share of it. */
+  /** The data that is read often, as logical bytes or as a share of `data`. */
   readonly hotData?: Planned<'bytes'> | Planned<'share'>;
   readonly growth?: Planned<'growth'> | Planned<'byteRate'>;
-  /** A second. */
+  /** The peak number of queries per second. */
   readonly qps?: Planned<'rate'>;
   readonly qpsGrowth?: Planned<'growth'>;
-  /** Of clients, to all TiDB servers together. */
+  /** The number of client connections to all TiDB servers together. */
   readonly connections?: Planned<'count'>;
-  /** All tables, not only those that `tables` lists. */
+  /** The number of all tables, including those that `tables` does not list. */
   readonly tableCount?: Planned<'count'>;
-  /** Changed rows a second that TiCDC reads, or `all` for those of the plan's writes. */
+  /** The changed rows per second that TiCDC reads, or `all` for one row for each write. */
   readonly cdc?: Sourced<Quantity<'rate'> | 'all'>;
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly costPerQuery?: Sourced<CostPerQuery>;
-  /** Of the writes. */
+  /** The share of the writes that are a transaction of their own. */
   readonly autocommit?: Planned<'share'>;
   readonly replicaRead?: Sourced<string>;
-  /** Where the application runs. */
+  /** The zone in which the application runs. */
   readonly zone?: Sourced<string>;
   readonly tables: readonly Table[];
   readonly analytics: readonly AnalyticQuery[];
@@ -81,14 +81,14 @@ export interface AnalyticQuery {
   readonly place: MapNode;
   readonly rows?: Planned<'count'>;
   readonly costPerQuery?: Sourced<CostPerQuery>;
-  /** Of one query, on all cores together. It replaces `rows` and `costPerQuery`. */
+  /** The CPU time of one query, summed over all cores. It replaces `rows` and `costPerQuery`. */
   readonly cpuTime?: Planned<'duration'>;
   readonly perHour?: Planned<'count'>;
   readonly atOnce?: Sourced<number>;
   readonly within?: Planned<'duration'>;
 }
 
-/** Shares of statements; what is absent is zero. */
+/** The share of each kind of statement. A missing share is zero. */
 export interface Statements {
   readonly pointGet?: Planned<'share'>;
   readonly rangeScan?: Planned<'share'>;
@@ -111,20 +111,20 @@ export interface Table {
 export const memoryRoles = ['tikv', 'tidb', 'pd', 'tiflash', 'ticdc', 'tiproxy'] as const;
 export type MemoryRole = (typeof memoryRoles)[number];
 
-/** Of the process of each role that uses most. */
+/** The resident memory of the largest process of each role. */
 type ObservedMemory = { readonly [Role in MemoryRole as `${Role}Memory`]?: Planned<'bytes'> };
 
 export interface Observed extends ObservedMemory {
   readonly regions?: Planned<'count'>;
-  /** Of one TiKV store, the mean. */
+  /** The mean used bytes of one TiKV store. */
   readonly storeUsed?: Planned<'bytes'>;
   readonly ingest?: Planned<'byteRate'>;
-  /** Queries a second while the CPUs were measured. */
+  /** The queries per second while the CPU use was measured. */
   readonly qps?: Planned<'rate'>;
-  /** Of all cores of the TiDB servers. */
+  /** The CPU use as a share of all cores of the component. */
   readonly tidbCpu?: Planned<'share'>;
   readonly tikvCpu?: Planned<'share'>;
-  /** Of the TiFlash nodes that run queries. */
+  /** The use of the TiFlash nodes that run queries, as a share of their capacity. */
   readonly tiflashCpu?: Planned<'share'>;
   readonly tiflashDiskBandwidth?: Planned<'share'>;
   readonly tiflashNetwork?: Planned<'share'>;
@@ -140,7 +140,7 @@ export interface Objectives {
   readonly budget?: Planned<'nodePrice'>;
 }
 
-/** Empty where the plan keeps none. */
+/** The backups to keep. Both fields are undefined if the plan keeps none. */
 export interface Backups {
   readonly snapshots?: Sourced<number>;
   /** How long the log is kept. */
@@ -157,18 +157,18 @@ export interface Hardware {
 export interface Disk {
   readonly path?: Sourced<string>;
   readonly size?: Planned<'bytes'>;
-  /** A second. */
+  /** The operations per second. */
   readonly iops?: Planned<'rate'>;
   readonly bandwidth?: Planned<'byteRate'>;
 }
 
 export interface HostPlan extends Hardware {
-  /** The address as a key of `hosts`. */
+  /** The place of the machine's address as a key of `hosts`. */
   readonly key: Place;
   readonly labels: readonly WrittenLabel[];
 }
 
-/** A zone in which machines may be. */
+/** A zone in which machines may be placed. */
 export interface Site {
   readonly zone: string;
   readonly region?: string;
@@ -180,14 +180,14 @@ export interface CatalogueMachine {
   readonly name: string;
   readonly cpuCores: number;
   readonly memoryBytes: number;
-  /** 0 without a data disk. */
+  /** The size of the data disk, or 0 if the machine has none. */
   readonly diskBytes: number;
-  /** The limits of the data disk, a second. Where absent, the answer says which are needed. */
+  /** The limits of the data disk per second. If undefined, the answer states the required values. */
   readonly diskIops?: number | undefined;
   readonly diskBytesPerSecond?: number | undefined;
-  /** USD an hour. */
+  /** The price in USD per hour. */
   readonly price?: number;
-  /** The components that it may run; any where absent. */
+  /** The components that the machine may run. If undefined, any but monitoring. */
   readonly for?: readonly string[];
   readonly available?: number;
 }
@@ -201,15 +201,15 @@ export interface Network {
 
 export interface Failures {
   readonly repair?: Planned<'duration'>;
-  /** Expected failures of one domain of a level, a year. */
+  /** The expected failures per year of one domain, by level. */
   readonly levels: ReadonlyMap<string, Planned<'frequency'>>;
 }
 
 export interface Prices {
-  /** By component, and `node` for any. */
+  /** The price of a node by component, and under `node` for any component. */
   readonly nodes: ReadonlyMap<string, Planned<'nodePrice'>>;
   readonly s3?: Planned<'storagePrice'>;
-  /** Between zones. */
+  /** The price of traffic between zones. */
   readonly traffic?: Planned<'trafficPrice'>;
 }
 
@@ -223,7 +223,7 @@ export function currencyOf(plan: Plan | undefined): string {
   return (plan && pricesOf(plan).find(({ value }) => value.high > 0)?.value.currency) ?? 'USD';
 }
 
-/** Hours of the day: `from` 6 to `to` 24. */
+/** The number of Compute Nodes in a range of hours of the day, such as from 6 to 24. */
 export interface ScheduledNodes {
   readonly from: number;
   readonly to: number;
@@ -233,17 +233,17 @@ export interface ScheduledNodes {
 
 export interface PlannedFormula {
   readonly name: string;
-  /** An expression, or three. */
+  /** One expression, or three for an interval. */
   readonly expression: string | { readonly low: string; readonly mid: string; readonly high: string };
   readonly at: Place;
 }
 
-/** The entry of `disks` that states a speed alone: the first with neither a size nor a path. */
+/** Returns the entry of `disks` that states only a speed: the first with neither a size nor a path. */
 export function speedAlone({ disks }: Hardware): Disk | undefined {
   return disks.find(({ size, path }) => size === undefined && path === undefined);
 }
 
-/** Objectives of a plan that can be judged. */
+/** The objectives of a plan that get a verdict. */
 export const judgedObjectives = ['survive', 'rto', 'rpo', 'restore', 'p99', 'headroom'] as const;
 
 export type JudgedObjective = (typeof judgedObjectives)[number];

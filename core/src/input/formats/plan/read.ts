@@ -1,4 +1,4 @@
-/** Reads `<topology>.plan.yaml`. What is wrong is a finding; what is right is used. */
+/** Reads `<topology>.plan.yaml`. Invalid values become findings, and valid values are used. */
 
 import { present } from '../../../base/collections/present';
 import { costsPerQuery } from '../../../base/facts/query-costs';
@@ -45,7 +45,7 @@ export interface PlanFile {
   readonly findings: readonly Finding[];
 }
 
-/** Reads the first document of a file that is known to be a plan (`detectPlan`). */
+/** Reads the first document of a file that is known to be a plan (`isPlan`). */
 export function readPlan(parsed: ParsedFile): PlanFile {
   const root = asMap(parsed.documents[0]?.root);
   const place = firstDocumentPlace(parsed);
@@ -290,7 +290,7 @@ const messages = {
   noPrice: tr('This machine has no price, but others have one. Give a price for all or for none'),
 };
 
-/** The errors of the `catalogue` of a plan. */
+/** Returns the errors in the `catalogue` of a plan. */
 function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   const pair = find(root, 'catalogue');
   if (pair === undefined) return [];
@@ -314,7 +314,7 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   });
 }
 
-/** The first error that the reader finds in the text of a plan. */
+/** Returns the first error that the reader finds in the text of a plan. */
 export function firstPlanError(text: string): Message | undefined {
   const { findings } = readPlan(parseFile('topology.plan.yaml', text));
   return findings.find(({ severity }) => severity === 'error')?.message;

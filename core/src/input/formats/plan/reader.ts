@@ -1,4 +1,4 @@
-/** Reads the values of a plan, or of the settings, by the rows of their keys. */
+/** Reads typed values from a plan or a settings file, according to the specification of each key. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
@@ -13,7 +13,7 @@ import type { Planned } from './plan';
 
 export const planCodes = codesOf('plan');
 
-/** A map of the file beside its rows. Values that the rows refuse are absent here. */
+/** A map of the file with the specifications of its keys. Its methods return undefined for an invalid value. */
 export class Reader {
   constructor(
     readonly map: MapNode | undefined,

@@ -3,7 +3,7 @@
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
-/** What only the topology shows. */
+/** The codes of the faults that can be found only by comparing a scenario with its topology. */
 export const scriptCodes = {
   noFile: { code: 'scenario/no-topology', severity: 'warning' },
   unknownName: { code: 'scenario/unknown-name', severity: 'error' },

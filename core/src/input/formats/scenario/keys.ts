@@ -1,4 +1,4 @@
-/** Every key of a scenario file. */
+/** Defines every key of a scenario file. */
 import { type Template, tr } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
 import { type KeySpec, keyTree, type QuantityType } from '../schema/key-spec';
@@ -36,7 +36,7 @@ export const actions = [
   'split',
 ] as const;
 
-/** What `expect` may name: keys of the result of `simulate`, and short names of the usual ones. */
+/** The metrics that `expect` may name: keys of the result of `simulate`, and short names for the common keys. */
 export const metrics: readonly {
   readonly name: string;
   readonly dimension: DimensionName;
@@ -226,7 +226,7 @@ const expectation: readonly KeySpec[] = [
   },
   ...metrics.map(
     ({ name, dimension, description }): KeySpec => ({
-      // A dot is part of the name here, not a level.
+      // Escape the dots, which are part of the metric's name and do not separate keys.
       path: `expect[].${name.replaceAll('.', '\\.')}`,
       type: { kind: 'comparison', dimension },
       description,

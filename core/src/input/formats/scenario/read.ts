@@ -1,4 +1,4 @@
-/** Reads `<name>.scenario.yaml`. What is wrong is a finding; what is right is used. */
+/** Reads `<name>.scenario.yaml`. Invalid values become findings, and valid values are used. */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -96,7 +96,10 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   return { scenario, findings };
 }
 
-/** Whether a file is a scenario: `events` with times, and a name or a `topology` beside that say so. */
+/**
+ * Returns whether a file is a scenario. Unless it is named `*.scenario.yaml`, it needs `topology` and timed events or
+ * `writes`.
+ */
 export function isScenario(parsed: ParsedFile): boolean {
   const root = asMap(parsed.documents[0]?.root);
   const events = itemsOf(root, 'events');
@@ -158,7 +161,10 @@ function readEvent(map: MapNode): ReadEvent {
   return { event: findings.length > 0 || atMs === undefined ? undefined : eventOf(map, atMs), findings };
 }
 
-/** `zone=z1/host=h2` or a name alone, several with commas. Whether there is such a domain is for the topology to say. */
+/**
+ * Returns whether a scalar is a comma-separated list of names or paths such as `zone=z1/host=h2`. Checks only the
+ * syntax.
+ */
 function isDomain(scalar: ScalarNode): boolean {
   return scalar.text.split(',').every((path) => /^\s*[^=\s,]+(=[^=,]+(\/[^=,]+=[^=,]+)*)?\s*$/.test(path));
 }
@@ -188,7 +194,7 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
   });
 }
 
-/** Nested maps are paths, and a list is its items with commas, as pd-ctl takes them. */
+/** Flattens settings as pd-ctl takes them: nested maps become dotted keys, and lists become comma-separated values. */
 function settingsOf(map: MapNode | undefined, above = ''): Setting[] {
   return entries(map).flatMap(({ key, value }) => {
     if (asMap(value) !== undefined) return settingsOf(asMap(value), `${above}${key.text}.`);
@@ -197,7 +203,7 @@ function settingsOf(map: MapNode | undefined, above = ''): Setting[] {
   });
 }
 
-/** A word alone takes the details' defaults. */
+/** Reads `how`. A plain word gets the default details of its failure mode. */
 function modeOf(map: MapNode): FailureMode {
   const how = resolve(find(map, 'how')?.value);
   const pair = how?.kind === 'map' ? how.pairs[0] : undefined;
@@ -228,7 +234,7 @@ interface ReadExpectation {
   readonly findings: readonly Finding[];
 }
 
-/** One for each metric that the item names. */
+/** Returns one expectation for each metric that the item names. */
 function readExpectations(map: MapNode): ReadExpectation[] {
   const asked = metrics.filter(({ name }) => find(map, name) !== undefined);
   if (asked.length > 0) return asked.map((metric) => readExpectation(map, metric));

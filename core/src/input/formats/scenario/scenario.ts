@@ -1,5 +1,6 @@
 /**
- * A scenario as it is played: what fails, heals and is done when, and what must hold. Times in milliseconds.
+ * Defines the parsed form of a scenario: timed failures, recoveries and operations, and expectations. Times are in
+ * milliseconds.
  */
 
 import type { Place } from '../../../base/text/tree/node';
@@ -11,12 +12,12 @@ export interface Scenario {
   readonly place: Place;
   readonly topology?: Sourced<string>;
   readonly seed: number;
-  /** Share of the disks that is taken, 0..1. */
+  /** The fraction of the disks that is in use at the start, from 0 to 1. */
   readonly fill?: Sourced<number>;
   readonly regions?: Sourced<number>;
-  /** `plan`: its writes and growth go on all the time. */
+  /** `plan` if the plan's writes and growth continue during the whole simulation. */
   readonly writes?: Sourced<string>;
-  /** In the order of their times. */
+  /** The events, sorted by time. */
   readonly events: readonly ScenarioEvent[];
   readonly untilMs?: Sourced<number>;
   readonly expectations: readonly Expectation[];
@@ -43,7 +44,7 @@ export interface DoEvent {
   readonly store?: Sourced<string>;
   readonly topology?: Sourced<string>;
   readonly table?: Sourced<string>;
-  /** Bytes a second. */
+  /** The write rate in bytes per second. */
   readonly rate?: Sourced<number>;
   readonly forMs?: Sourced<number>;
   readonly share?: Sourced<number>;
@@ -56,12 +57,12 @@ export type FailureMode =
   | { readonly kind: 'slowDisk'; readonly factor: number }
   | { readonly kind: 'clock'; readonly byMs: number };
 
-/** How many times slower a slow disk is where no factor is given: enough for every version of TiKV to notice. */
+/** The default slowdown factor of a slow disk. It is large enough for every version of TiKV to detect. */
 export const usualSlowness = 1000;
 
 export type Action = (typeof actions)[number];
 
-/** `schedule.max-store-down-time: 2h`, the value as written. */
+/** A setting such as `schedule.max-store-down-time: 2h`, with its value as written. */
 export interface Setting {
   readonly key: string;
   readonly value: string;
@@ -72,17 +73,17 @@ export type Comparison = '<' | '<=' | '>' | '>=' | '=' | '!=';
 
 export interface Expectation {
   readonly place: Place;
-  /** As written, on one line. */
+  /** The expectation as written, on one line. */
   readonly text: string;
   /** A key of the result of `simulate`, or a short name. */
   readonly metric: string;
   readonly comparison: Comparison;
-  /** In milliseconds, bytes or 0..1, as the metric has it. */
+  /** The value in the metric's unit: milliseconds, bytes or a fraction from 0 to 1. */
   readonly value: number;
-  /** 0..100. */
+  /** The percentile, from 0 to 100. */
   readonly percentile?: number;
   readonly fromMs?: number;
-  /** A time, or the end. */
+  /** The time at which the expectation must hold, in milliseconds, or the end of the run. */
   readonly at?: number | 'end';
   readonly store?: string;
 }

@@ -43,7 +43,7 @@ export const writeKeys: readonly KeySpec[] = [
   },
 ];
 
-/** What `expect` may name where data is written. */
+/** The further metrics that `expect` may name if the scenario writes data. */
 export const writeMetrics = [
   {
     name: 'accepted',

@@ -1,4 +1,4 @@
-/** One quantity of a file: a scalar, or a map of low, mid and high. */
+/** Reads and validates one quantity, which is a scalar or a map of low, mid and high. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
@@ -18,7 +18,7 @@ export type Amount =
 
 const ends = ['low', 'mid', 'high'] as const;
 
-/** Reads a quantity of `type`; what is wrong with it are findings at the smallest place. */
+/** Reads a quantity of `type`. If it is invalid, returns findings at the smallest faulty token. */
 export function readAmount(node: YamlNode | undefined, type: QuantityType, codes: Codes): Amount {
   const found = resolve(node);
   if (found === undefined) return { ok: false, findings: [] };
@@ -34,7 +34,7 @@ function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): Amount 
   const currency = (type.anyCurrency && currencyCode.exec(node.text)?.[0]) ?? 'USD';
   if (currency !== 'USD') {
     const read = parseQuantity(node.text.replace(currency, 'USD'), type.dimension);
-    // The upper limit is in USD, and says nothing of another currency.
+    // The upper limit is in USD, so it does not apply to another currency.
     if (read.ok) return bounded(node, { ...read.value, currency }, { ...type, max: '' }, codes);
   }
   const tried = dimensionsOf(type).map((dimension) => parseQuantity(node.text, dimension));
@@ -49,7 +49,7 @@ function dimensionsOf(type: QuantityType): readonly DimensionName[] {
   return type.or === undefined ? [type.dimension] : [type.dimension, type.or];
 }
 
-/** Of two readings that fail, the one that has a word to offer is told. */
+/** Returns a sort key. If both dimensions fail to parse, the problem that has suggestions is reported. */
 function weight(problem: QuantityProblem): number {
   return problem.suggestions.length > 0 ? 0 : 1;
 }
@@ -72,7 +72,7 @@ function problemFinding(
   return { ...finding, fixes: problem.suggestions.map((text) => fixTo(node, text)) };
 }
 
-/** The limits of what is sensible, in the unit of the value; a limit in another dimension limits nothing. */
+/** Checks a value against the type's limits. A limit of another dimension is ignored. */
 function bounded(node: ScalarNode, value: Quantity, type: QuantityType, codes: Codes): Amount {
   const min = parseQuantity(type.min, value.dimension);
   const max = parseQuantity(type.max, value.dimension);

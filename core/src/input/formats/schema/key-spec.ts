@@ -1,6 +1,6 @@
 /**
- * Our own files (plan, scenario) as data: one row a key. From the rows come the check of a file, its JSON
- * Schema, completion and hover, so that none of them knows a key that the others do not.
+ * The type of a key's value in our own files (plan, scenario). Each key has one `KeySpec`, from which validation, the
+ * JSON Schema, completion and hover are all derived.
  */
 import type { Template } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
@@ -14,50 +14,50 @@ export type ValueType =
   | { readonly kind: 'word-or-map'; readonly words: readonly string[] }
   | { readonly kind: 'text'; readonly pattern?: RegExp }
   | { readonly kind: 'map' }
-  /** One of the `words` may stand for the whole list. */
+  /** A list. One of the `words` may replace the whole list. */
   | { readonly kind: 'list'; readonly words?: readonly string[] }
-  /** An expression, a number or an interval, judged by `formula`. */
+  /** An expression, a number or an interval. The formula engine validates it. */
   | { readonly kind: 'formula' }
-  /** `< 30 s`: an operator and a quantity. */
+  /** An operator and a quantity, such as `< 30 s`. */
   | { readonly kind: 'comparison'; readonly dimension: DimensionName }
   | { readonly kind: 'any' };
 
 export interface QuantityType {
   readonly kind: 'quantity';
   readonly dimension: DimensionName;
-  /** Another dimension that is taken too: a growth in percent or in bytes. */
+  /** A second accepted dimension, as for a growth in percent or in bytes. */
   readonly or?: DimensionName;
-  /** What is sensible at all, as quantities; beyond lies a slip of the hand. */
+  /** The bounds of a plausible value, as quantities. A value outside them is reported as a mistake. */
   readonly min: string;
   readonly max: string;
-  /** May be given as `{low, mid, high}`. */
+  /** True if the value may be given as `{low, mid, high}`. */
   readonly interval: boolean;
-  /** The code of any currency may stand in place of USD. Nothing is converted. */
+  /** True if any currency code may replace USD. Values are not converted. */
   readonly anyCurrency?: true;
-  /** One of these may stand in place of a quantity. */
+  /** The words that are accepted in place of a quantity. */
   readonly words?: readonly string[];
 }
 
 export interface KeySpec {
   /**
-   * `workload.data`, `workload.tables[].rows`, `hosts.*.cpu`: `*` is any key, `[]` any item, `\\.` a dot in a
-   * key.
+   * The path, such as `workload.tables[].rows` or `hosts.*.cpu`. `*` is any key, `[]` is any item, and `\\.` is a
+   * literal dot.
    */
   readonly path: string;
   readonly type: ValueType;
   readonly description: Template;
-  /** What holds where the key is absent, as text. */
+  /** The default value as text. */
   readonly fallback?: string;
   readonly example?: string;
 }
 
-/** Rows as a tree, to be walked beside the tree of a file. */
+/** The key specifications as a tree, which is walked in parallel with the tree of a file. */
 export interface KeyNode {
   readonly spec: KeySpec | undefined;
   readonly children: ReadonlyMap<string, KeyNode>;
-  /** For any key. */
+  /** The node for any key that `children` lacks. */
   readonly wildcard: KeyNode | undefined;
-  /** For any item of a list. */
+  /** The node for the items of a list. */
   readonly item: KeyNode | undefined;
 }
 
@@ -90,7 +90,7 @@ function grow(): Growing {
   return { spec: undefined, children: new Map(), wildcard: undefined, item: undefined };
 }
 
-/** `a.*.b[].c` as `a`, `*`, `b`, `[]`, `c`. */
+/** Splits a path such as `a.*.b[].c` into `a`, `*`, `b`, `[]` and `c`. */
 export function stepsOf(path: string): string[] {
   return path
     .split(/(?<!\\)\./)
@@ -98,7 +98,7 @@ export function stepsOf(path: string): string[] {
     .flatMap((part) => (part.endsWith('[]') ? [part.slice(0, -2), '[]'] : [part]));
 }
 
-/** The node of a key in a map, or of an item where `key` is `[]`. */
+/** Returns the node of a key in a map, or of the list items if `key` is `[]`. */
 export function childOf(node: KeyNode | undefined, key: string): KeyNode | undefined {
   if (key === '[]') return node?.item;
   return node?.children.get(key) ?? node?.wildcard;

@@ -1,4 +1,4 @@
-/** What is said about our own files. */
+/** Holds the codes and messages of the findings in plans, scenarios and settings. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
@@ -26,13 +26,13 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
   };
 }
 
-/** Our own files are errors or right: what we cannot read we would silently leave out. */
+/** Returns an error. Every fault in our own files is an error, because the value would otherwise be silently ignored. */
 export function schemaError(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
   const shown = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
   return newFinding(code, 'error', at, template, { args: Object.fromEntries(shown) });
 }
 
-/** Nobody reads more of a wrong value than this; lists of words are ours and stay whole. */
+/** The longest argument that a message shows. Our own lists of allowed words are shorter. */
 const shownMax = 300;
 
 function clipped(value: Arguments[string]): Arguments[string] {

@@ -1,4 +1,4 @@
-/** A file against its rows: keys that nobody reads, values that cannot be meant. */
+/** Validates a file against its key specifications, and reports unknown keys and invalid values. */
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
@@ -10,7 +10,7 @@ import { readAmount } from './amount';
 import { childOf, type KeyNode, type ValueType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
-/** Everything that the rows find wrong below `root`, in the order of the file. */
+/** Returns all findings below `root`, in the order of the file. */
 export function validate(root: YamlNode | undefined, tree: KeyNode, codes: Codes, name: string): Finding[] {
   const map = asMap(root);
   if (map !== undefined) return validateMap(map, tree, codes, name);
@@ -44,7 +44,7 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
   const isEmpty =
     found === undefined || (found.kind === 'scalar' && found.style === 'plain' && found.text === '');
   if (isEmpty) {
-    // A section without keys is a section that was just begun.
+    // An empty section is allowed, because the user may have just started it.
     if (type.kind === 'map' || type.kind === 'list' || type.kind === 'any') return [];
     return [schemaError(codes.value, pair.key, messages.empty, { key, example: exampleOf(node) })];
   }

@@ -1,4 +1,4 @@
-/** Every key of `.regionwise.yaml`. */
+/** The specification of every key of `.regionwise.yaml`. */
 import { languages } from '../../../base/messages/catalogues';
 import { tr } from '../../../base/messages/message';
 import { type KeySpec, keyTree } from '../schema/key-spec';

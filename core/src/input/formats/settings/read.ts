@@ -1,4 +1,4 @@
-/** Reads `.regionwise.yaml`. What is wrong is a finding; what is right is used. */
+/** Reads `.regionwise.yaml`. Invalid values become findings, and valid values are used. */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -24,7 +24,7 @@ export interface SettingsFile {
   readonly findings: readonly Finding[];
 }
 
-/** Settings are known by their name alone: they hold for a folder because they are called so. */
+/** Returns whether a path is a settings file. Only the name decides. */
 export function isSettings(path: string): boolean {
   return /(?:^|\/)\.regionwise\.ya?ml$/.test(path);
 }
@@ -44,7 +44,7 @@ export function readSettings(parsed: ParsedFile): SettingsFile {
 }
 
 interface ReadIgnore {
-  /** Absent where a part cannot be read: silencing more than was meant would hide mistakes. */
+  /** Undefined if any part is invalid, because silencing more than the user meant would hide mistakes. */
   readonly ignore: Ignore | undefined;
   readonly findings: readonly Finding[];
 }
@@ -67,7 +67,7 @@ function readIgnore(at: Reader, map: MapNode): ReadIgnore {
   return { ignore, findings };
 }
 
-/** Whether `2027-02-30` is a day: of a shape that the pattern has taken. */
+/** Returns whether a date in the form `YYYY-MM-DD` exists. `2027-02-30` does not. */
 function isDay(text: string): boolean {
   const [year = 0, month = 0, day = 0] = text.split('-').map(Number);
   const leap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;

@@ -6,17 +6,17 @@ import type { Place } from '../../../base/text/tree/node';
 export interface Settings {
   readonly ignore: readonly Ignore[];
   readonly failOn?: Severity | 'never';
-  /** `v8.5.0`, `nightly`: where no file says one. */
+  /** The version to assume if no file states one, such as `v8.5.0` or `nightly`. */
   readonly clusterVersion?: string;
   readonly language?: Language;
 }
 
-/** Findings that are known and silenced. */
+/** An entry that silences known findings. */
 export interface Ignore {
   readonly code: string;
   readonly codeAt: Place;
-  /** A pattern, seen from the folder; absent: every file. */
+  /** A pattern of paths, relative to the folder. If undefined, the entry applies to every file. */
   readonly path?: string;
-  /** The last day of it, `2027-06-30`. */
+  /** The last day on which the entry applies, such as `2027-06-30`. */
   readonly until?: { readonly date: string; readonly at: Place };
 }

@@ -1,6 +1,6 @@
 /**
- * A policy that says where by constraints. Source: pingcap/tidb, pkg/ddl/placement/bundle.go,
- * NewBundleFromConstraintsOptions; rule.go, newRules.
+ * Translates a policy with constraint options into placement rules. Source: pingcap/tidb,
+ * pkg/ddl/placement/bundle.go, NewBundleFromConstraintsOptions; rule.go, newRules.
  */
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
@@ -43,7 +43,7 @@ export function byConstraints(settings: PolicySettings, head: Place): Translated
       findings.push(policyFinding(['bad-count', 'error'], counted.name.at, messages.followersAlone));
   } else if (followers.drafts.length > 0) {
     drafts.push(...followers.drafts);
-    // Beside a dictionary TiDB compares with its own two followers where no number is given.
+    // If CONSTRAINTS is a dictionary and FOLLOWERS is missing, TiDB compares the sum with its default of two.
     const fallback = isDictionary ? followersDefault : undefined;
     findings.push(...checkSum(settings, followers.drafts, 'FOLLOWER', fallback));
   } else {
@@ -63,9 +63,9 @@ export function byConstraints(settings: PolicySettings, head: Place): Translated
 }
 
 interface ReadOption {
-  /** Of a list. */
+  /** The constraints, if the option is a list. */
   readonly list: readonly PolicyConstraint[];
-  /** Of a dictionary: one an entry. */
+  /** One draft rule for each entry, if the option is a dictionary. */
   readonly drafts: readonly Draft[];
   readonly findings: readonly Finding[];
 }
@@ -136,7 +136,7 @@ function checkCount({ key, count, swallowed }: DictionaryEntry): Finding[] {
   ];
 }
 
-/** `fallback`: what TiDB compares with where no number is given. */
+/** Checks that a dictionary's counts add up to FOLLOWERS or LEARNERS. `fallback` is used if that option is missing. */
 function checkSum(
   settings: PolicySettings,
   drafts: readonly Draft[],
@@ -179,7 +179,7 @@ function checkMixed({ texts, counts }: PolicySettings): Finding[] {
   return [policyFinding(['mixed-options', 'error'], found, messages.mixed, { args, related })];
 }
 
-/** `CONSTRAINTS` as a list holds for every role. */
+/** Adds the constraints of a `CONSTRAINTS` list, which apply to every role, and reports conflicts. */
 function withCommon(draft: Draft, common: readonly PolicyConstraint[], findings: Finding[]): Draft {
   const joined = together([...draft.constraints, ...common]);
   for (const finding of joined.findings) {

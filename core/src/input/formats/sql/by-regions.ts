@@ -1,5 +1,5 @@
 /**
- * A policy that says where by regions. Source: pingcap/tidb, pkg/ddl/placement/bundle.go,
+ * Translates a policy with region options into placement rules. Source: pingcap/tidb, pkg/ddl/placement/bundle.go,
  * NewBundleFromSugarOptions.
  */
 
@@ -20,7 +20,7 @@ export interface Translated {
   readonly findings: readonly Finding[];
 }
 
-/** `head`: where the policy is named. */
+/** Returns the draft rules of a policy. `head` is the place of the policy's name. */
 export function byRegions(settings: PolicySettings, head: Place): Translated {
   const followers = settings.counts.get('FOLLOWERS');
   const replicas = (followers?.value ?? followersDefault) + 1;
@@ -54,7 +54,7 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
   };
 }
 
-/** Nobody moves the leaders elsewhere then: the others have no quorum. */
+/** Reports a primary region that holds the majority. If that region fails, the other regions have no quorum. */
 function checkMajority(primary: PlacedWord, atHome: number, replicas: number): Finding[] {
   if (atHome === replicas || atHome < majority(replicas)) return [];
   const args = { primary: primary.text, atHome, replicas };
@@ -104,7 +104,7 @@ function checkSchedule(schedule: TextOption | undefined): Finding[] {
   return [policyFinding(['bad-schedule', 'error'], at, messages.schedule, { args: { text }, fixes })];
 }
 
-/** No regions are no constraint: the rest of a majority may then be anywhere. */
+/** Returns the constraint for a list of regions. An empty list gives no constraint, so the replicas may be anywhere. */
 function inRegions(regions: readonly PlacedWord[]): PolicyConstraint[] {
   const [first] = regions;
   if (first === undefined) return [];

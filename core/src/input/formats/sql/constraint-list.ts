@@ -1,7 +1,7 @@
 /**
- * The text of constraints, which is YAML: a list `[+zone=z1, -disk=hdd]` for all replicas, or a dictionary
- * `{"+zone=z1,+disk=ssd": 2}` with the number of replicas for each.
- * Source: pingcap/tidb, pkg/ddl/placement, NewConstraintsFromYaml, newRulesWithDictConstraints.
+ * Parses the YAML text of constraints: a list `[+zone=z1, -disk=hdd]` for all replicas, or a dictionary
+ * `{"+zone=z1,+disk=ssd": 2}` with the number of replicas for each. Source: pingcap/tidb, pkg/ddl/placement,
+ * NewConstraintsFromYaml, newRulesWithDictConstraints.
  */
 
 import { parseFile } from '../../../base/text/parse';
@@ -16,21 +16,21 @@ export interface DictionaryEntry {
   readonly parts: readonly PlacedWord[];
   /** The whole key. */
   readonly key: PlacedWord;
-  /** Absent where it is no whole number. */
+  /** Undefined if the count is not an integer. */
   readonly count: { readonly value: number; readonly at: Place } | undefined;
-  /** The key holds `:2`, since no space stands behind the colon. */
+  /** True if the count became part of the key, as in `+zone=z1:2`, because no space follows the colon. */
   readonly swallowed: boolean;
 }
 
 export type ConstraintText =
   | { readonly kind: 'list'; readonly items: readonly PlacedWord[] }
   | { readonly kind: 'dictionary'; readonly entries: readonly DictionaryEntry[] }
-  /** Neither, or no YAML. */
+  /** The text is neither a list nor a dictionary, or is not YAML. */
   | { readonly kind: 'neither' };
 
 export function readConstraintText(literal: Literal): ConstraintText {
   if (literal.text.trim() === '') return { kind: 'list', items: [] };
-  // Without its own file, so that nothing is kept for the next parse.
+  // The text is not a file, so it is parsed without a path and without reusing an earlier parse.
   const { documents, problems } = parseFile('', literal.text);
   const root = documents[0]?.root;
   if (documents.length > 1 || problems.some(({ code }) => code !== 'yaml/duplicate-key'))
@@ -62,7 +62,7 @@ export function readConstraintText(literal: Literal): ConstraintText {
   return { kind: 'dictionary', entries };
 }
 
-/** The text of a scalar in its place; with escapes in it, the place is that of the whole. */
+/** Returns a scalar's text with its place in the SQL. If the scalar has escapes, the place includes its quotes. */
 function piece(node: ScalarNode, literal: Literal): PlacedWord {
   const { from, to } = absolute(node);
   const quote = node.style === 'plain' ? 0 : 1;
@@ -73,7 +73,7 @@ function piece(node: ScalarNode, literal: Literal): PlacedWord {
   };
 }
 
-/** The parts between separators, without the white space around them. */
+/** Splits a word at a separator, and trims the white space around each part. */
 export function split(whole: PlacedWord, separator: string): PlacedWord[] {
   let from = 0;
   return whole.text.split(separator).map((part) => {
@@ -84,7 +84,7 @@ export function split(whole: PlacedWord, separator: string): PlacedWord[] {
   });
 }
 
-/** A part of a piece; where the piece has no place letter by letter, its whole place. */
+/** Returns a part of a word. If the word's place does not map to its text letter by letter, the whole place is kept. */
 export function slice({ text, at }: PlacedWord, from: number, to: number): PlacedWord {
   const isExact = at.to - at.from === text.length;
   return {

@@ -1,6 +1,6 @@
 /**
- * One constraint of a policy, `+zone=z1`, and several that must hold together.
- * Source: pingcap/tidb, pkg/ddl/placement/constraint.go, NewConstraint, ConstraintCompatibleWith.
+ * Parses a policy's constraints, such as `+zone=z1`, and checks that they are compatible. Source: pingcap/tidb,
+ * pkg/ddl/placement/constraint.go, NewConstraint, ConstraintCompatibleWith.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -35,7 +35,7 @@ export function readConstraints(pieces: readonly PlacedWord[]): ReadConstraints 
 
 const example = '+zone=z1';
 
-/** What a constraint says, or why it is none. */
+/** Parses one constraint. Returns a finding if it is invalid. */
 export function readConstraint(piece: PlacedWord): PolicyConstraint | Finding {
   const wrong = () =>
     policyFinding(['bad-constraint', 'error'], piece.at, messages.constraint, {
@@ -59,7 +59,7 @@ export function readConstraint(piece: PlacedWord): PolicyConstraint | Finding {
   };
 }
 
-/** Constraints that hold at once: what stands twice counts once, what contradicts is told. */
+/** Combines constraints that must all hold. Drops duplicates and reports contradictions. */
 export function together(all: readonly PolicyConstraint[]): ReadConstraints {
   const constraints: PolicyConstraint[] = [];
   const findings: Finding[] = [];

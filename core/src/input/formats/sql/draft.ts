@@ -1,4 +1,4 @@
-/** A rule while a policy is translated, and the merging of rules that ask for the same stores. */
+/** Defines the draft rules that a policy is translated into, and merges drafts that select the same stores. */
 
 import type { Place } from '../../../base/text/tree/node';
 import type { RuleRole } from '../../../engines/placement/model/rule';
@@ -8,15 +8,15 @@ export interface Draft {
   readonly role: RuleRole;
   readonly count: number;
   readonly constraints: readonly PolicyConstraint[];
-  /** What asks for it. */
+  /** The place of the option that asks for the rule. */
   readonly at: Place;
   readonly countAt: Place;
 }
 
 /**
- * Rules of one role for the same stores become one; where only those of the leader may lead, they become voters,
- * since nothing else says which of them leads. The order stays that of the first of each.
- * Source: pingcap/tidb, pkg/ddl/placement/bundle.go, Tidy.
+ * Merges drafts with the same role and constraints, and keeps their order. If only the leader's stores may lead, the
+ * leader and the other voting peers on those stores become one voter rule. Source: pingcap/tidb,
+ * pkg/ddl/placement/bundle.go, Tidy.
  */
 export function tidy(drafts: readonly Draft[]): Draft[] {
   const byRole = merge(
@@ -45,7 +45,7 @@ function merge(drafts: readonly Draft[], keyOf: (draft: Draft) => string): Draft
   return [...merged.values()];
 }
 
-/** Equal for constraints that ask for the same, in whatever order. */
+/** Returns a key that is equal for drafts with the same constraints, in any order. */
 function fingerprint({ constraints }: Draft): string {
   return constraints
     .map(({ constraint: { key, op, values } }) => `${key}|${op}|${[...values].sort().join(',')}`)

@@ -1,4 +1,7 @@
-/** The keys and values of labels in the options of policies, statement by statement, whatever becomes of the policies. */
+/**
+ * Collects the label keys and values in the options of all policy statements, even of policies that are invalid or
+ * dropped.
+ */
 
 import type { LabelWord, PlacedWord } from '../../cluster/placement';
 import { setsReplicas, type TiflashStatement } from '../../cluster/tiflash-statements';
@@ -24,7 +27,7 @@ export function tiflashWords(statements: readonly TiflashStatement[]): LabelWord
   return statements.filter(setsReplicas).flatMap(({ labels }) => labels.map(keyIn));
 }
 
-/** TiDB takes regions by the label of that name, and by no other. */
+/** Returns the label key that a region option implies. TiDB always uses the label `region`. */
 function implied({ at }: PlacedWord): LabelWord {
   return { kind: 'label-key', text: 'region', at, bare: true };
 }

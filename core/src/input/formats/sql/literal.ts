@@ -1,18 +1,18 @@
-/** The text of a quoted string or name, with the place of every letter of it. */
+/** Decodes a quoted SQL string or name, and keeps the position of each character. */
 
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 
 export interface Literal extends PlacedWord {
-  /** Where a stretch of the text stands in the file. */
+  /** Returns the place in the file of a range of the decoded text. */
   readonly place: (from: number, to: number) => Place;
-  /** With its quotes. */
+  /** The place of the literal, including its quotes. */
   readonly whole: Place;
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', 0: '\0', Z: '\x1a' };
 
-/** Reads what stands between quotes as MySQL does: `\n`, doubled quotes. */
+/** Decodes a quoted literal as MySQL does, with backslash escapes and doubled quotes. */
 export function readLiteral(block: Block, from: number, to: number): Literal {
   const source = block.text.slice(from, to);
   const quote = source[0] ?? '';

@@ -1,6 +1,7 @@
 /**
- * Signs that a Chinese input method or a web page puts where SQL needs one of ASCII. To TiDB they are letters of a name,
- * so `FOLLOWERS＝2` is one word; here they are read as what was meant, each for one, so that all places stay.
+ * Replaces characters that look like SQL's ASCII punctuation. They come from Chinese input methods and web pages.
+ * TiDB treats them as letters, so `FOLLOWERS＝2` is one word. Each is replaced with one character, so positions do not
+ * shift.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -55,11 +56,11 @@ const quotes = /["']/;
 
 export interface AsciiSql {
   readonly block: Block;
-  /** Where signs were replaced, in order. */
+  /** The offsets of the replaced characters, in ascending order. */
   readonly replaced: readonly number[];
 }
 
-/** The text with its look-alikes replaced outside of comments and strings, and within those that hold constraints. */
+/** Returns the text with look-alikes replaced outside comments and strings, and inside strings that hold constraints. */
 export function asAscii(block: Block): AsciiSql {
   const { text } = block;
   if (!any.test(text)) return { block, replaced: [] };
@@ -73,7 +74,7 @@ export function asAscii(block: Block): AsciiSql {
   const replaceAll = (from: number, to: number, signs: Readonly<Record<string, string>>) => {
     for (let at = from; at < to; at++) replace(at, signs[text[at] ?? '']);
   };
-  /** The end of a string in quotes that only look like some. */
+  /** The end of the last string whose quotes were look-alikes. */
   let behind = 0;
   for (const { kind, from, to } of tokensOf(text)) {
     if (kind === 'string' && from >= behind && holdsConstraints(text, from))
@@ -97,12 +98,12 @@ export function asAscii(block: Block): AsciiSql {
   return { block: { ...block, text: letters.join('') }, replaced };
 }
 
-/** Whether a list or a dictionary begins behind the quote. */
+/** Returns whether a list or a dictionary begins after the quote. */
 function holdsConstraints(text: string, quote: number): boolean {
   return /^\s*[[{［【｛]/.test(text.slice(quote + 1, quote + 9));
 }
 
-/** The next quote of that kind on the same line, however it is written. */
+/** Returns the offset of the next quote of this kind on the same line, whether it is ASCII or a look-alike. */
 function closingQuote(text: string, from: number, quote: string): number | undefined {
   for (let at = from; at < text.length && text[at] !== '\n'; at++) {
     if ((outsideOfStrings[text[at] ?? ''] ?? text[at]) === quote) return at;
@@ -110,7 +111,10 @@ function closingQuote(text: string, from: number, quote: string): number | undef
   return undefined;
 }
 
-/** What is told of them: those of statements on policies and TiFlash replicas alone. A wide space behind another sign is one to TiDB, too. */
+/**
+ * Returns a finding for each look-alike in a statement about policies or TiFlash replicas. A wide space after
+ * punctuation is not reported, because TiDB accepts it as a space.
+ */
 export function lookAlikeFindings(
   written: Block,
   read: Block,

@@ -1,4 +1,4 @@
-/** What is said about placement policies. */
+/** Holds the messages of the findings about placement policies. */
 
 import type { Finding, Fix, Severity } from '../../../base/findings/finding';
 import { type Details, newFinding, replacement } from '../../../base/findings/finding';

@@ -1,4 +1,4 @@
-/** The options of a placement policy. Source: pingcap/tidb, pkg/parser/parser.y, PlacementOption. */
+/** Lists the options of a placement policy. Source: pingcap/tidb, pkg/parser/parser.y, PlacementOption. */
 
 export const policyOptions = {
   PRIMARY_REGION: 'text',
@@ -17,7 +17,7 @@ export type OptionName = keyof typeof policyOptions;
 
 export const optionNames = Object.keys(policyOptions) as readonly OptionName[];
 
-/** Options that say where by regions; they do not go with those that say it by constraints. */
+/** The options that place replicas by region. They cannot be combined with `constraintOptions`. */
 export const regionOptions: readonly OptionName[] = ['PRIMARY_REGION', 'REGIONS', 'SCHEDULE'];
 
 export const constraintOptions: readonly OptionName[] = [
@@ -30,6 +30,6 @@ export const constraintOptions: readonly OptionName[] = [
 
 export const schedules = ['EVEN', 'MAJORITY_IN_PRIMARY'] as const;
 
-/** TiDB takes no more followers; without a number there are two. */
+/** The largest value of FOLLOWERS that TiDB accepts, and its default. */
 export const followersMost = 8;
 export const followersDefault = 2;

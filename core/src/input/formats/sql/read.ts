@@ -1,6 +1,6 @@
 /**
- * Reads the statements on placement of a SQL file. What is wrong is a finding; what TiDB would take becomes policies
- * with the rules that TiDB makes of them, and the settings of TiFlash replicas. All other statements are none of ours.
+ * Reads the placement statements of an SQL file and ignores all other statements. Valid statements become policies,
+ * with the rules that TiDB derives from them, and TiFlash replica settings. Invalid statements become findings.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -29,23 +29,23 @@ import { readTiflash } from './tiflash';
 import { tokensOf } from './tokens';
 
 export interface SqlFile {
-  /** As they are at the end of the file. */
+  /** The policies that exist after the last statement. */
   readonly policies: readonly PlacementPolicy[];
   readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];
   readonly tiflash: readonly TiflashStatement[];
-  /** It has statements on policies, and not only on TiFlash replicas. */
+  /** True if the file has statements about policies, and not only about TiFlash replicas. */
   readonly hasPolicies: boolean;
 }
 
 export interface ReadSql {
   readonly file: SqlFile;
   readonly findings: readonly Finding[];
-  /** There is a statement on placement in it at all. */
+  /** True if the file has any statement about policies or TiFlash replicas. */
   readonly isOurs: boolean;
 }
 
-/** Never throws, whatever the text. */
+/** Reads an SQL file. Never throws. */
 export function readSql(written: Block): ReadSql {
   const { block, replaced } = asAscii(written);
   const tokens = [...tokensOf(block.text)];
@@ -75,7 +75,7 @@ export function readSql(written: Block): ReadSql {
   };
 }
 
-/** The last policy that a table is given counts. */
+/** Returns the tables that use a policy. The last attachment of each table counts. */
 function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[]): readonly string[] {
   const last = new Map(
     attachments.flatMap(({ target, policy }) =>
@@ -89,7 +89,7 @@ function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[])
   );
 }
 
-/** A policy as it stands after some of the statements. */
+/** The state of a policy after the statements that have been read so far. */
 interface Known {
   readonly name: PlacedWord;
   readonly settings: PolicySettings;
@@ -182,7 +182,7 @@ function survivalPreferences({ texts }: PolicySettings): {
   return { labels: [], findings: [policyFinding(['bad-value', 'error'], at, messages.survival, { args })] };
 }
 
-/** The group and the keys are the table's, which only the cluster knows. */
+/** Converts a draft to a rule. The group and the key range are placeholders, because they depend on the table. */
 function toRule(draft: Draft, index: number, labels: readonly PlacedWord[]): WrittenRule {
   return {
     at: draft.at,
@@ -206,7 +206,7 @@ function toRule(draft: Draft, index: number, labels: readonly PlacedWord[]): Wri
   };
 }
 
-/** `ALTER` does not add to what was there. */
+/** Reports the options that an `ALTER` drops. It replaces the whole policy and does not add to it. */
 function checkLost(name: PlacedWord, before: Known, after: PolicySettings): Finding[] {
   const has = ({ texts, counts }: PolicySettings, option: OptionName) =>
     texts.has(option) || counts.has(option);
@@ -217,7 +217,10 @@ function checkLost(name: PlacedWord, before: Known, after: PolicySettings): Find
   return [policyFinding(['alter-replaces', 'warning'], name.at, messages.alterDrops, { args, related })];
 }
 
-/** The policy may be in the cluster already: only what looks like a slip of one of the file is told. */
+/**
+ * Reports an attached policy that looks like a misspelling of a policy in the file. Other names may exist in the
+ * cluster.
+ */
 function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[] {
   if (names.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
   const near = names.find((name) => surely(policy.text, name) && letters(policy.text) !== letters(name));
@@ -227,7 +230,7 @@ function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[
   return [policyFinding(['unknown-policy', 'warning'], policy.at, messages.unknownPolicy, { args, fixes })];
 }
 
-/** `p1` and `p2` are two policies, and no slip. */
+/** Returns a name without its digits, so that `p1` is not reported as a misspelling of `p2`. */
 function letters(name: string): string {
   return name.toLowerCase().replace(/\d+/g, '');
 }

@@ -1,4 +1,4 @@
-/** The options of a policy as TiDB keeps them: of an option that stands twice, the last. */
+/** Reads and validates the options of a policy. If an option is repeated, the last wins, as in TiDB. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
@@ -20,7 +20,7 @@ export interface CountOption {
   readonly value: number;
 }
 
-/** An option that is empty counts as not there. */
+/** The options of a policy. An empty option is treated as missing. */
 export interface PolicySettings {
   readonly texts: ReadonlyMap<OptionName, TextOption>;
   readonly counts: ReadonlyMap<OptionName, CountOption>;

@@ -1,4 +1,4 @@
-/** The statements on placement of a text: policies that are made, changed or dropped, and what is given one. */
+/** Finds the statements that create, alter or drop placement policies, and the clauses that attach a policy. */
 
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { Attachment, PlacedWord, PolicyTarget } from '../../cluster/placement';
@@ -6,24 +6,24 @@ import { type Literal, readLiteral } from './literal';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
-/** An option as it is written; without a value where none stands behind it. */
+/** An option as it is written. `value` is undefined if none follows the name. */
 export interface WrittenOption {
   readonly name: PlacedWord;
   readonly value?: Literal | { readonly count: PlacedWord } | { readonly other: PlacedWord };
-  /** From the name to the end of the value. */
+  /** The place from the option's name to the end of its value. */
   readonly whole: Place;
 }
 
 export interface PolicyStatement {
   readonly kind: 'create' | 'alter' | 'drop';
   readonly orReplace: boolean;
-  /** `IF NOT EXISTS`, `IF EXISTS`. */
+  /** True for `IF NOT EXISTS` or `IF EXISTS`. */
   readonly ifExists: boolean;
-  /** What to underline where nothing smaller is wrong. */
+  /** The place to underline for the statement as a whole. */
   readonly head: Place;
   readonly name: PlacedWord | undefined;
   readonly options: readonly WrittenOption[];
-  /** What stands where an option should, and is none. */
+  /** The unexpected tokens in the list of options. */
   readonly strays: readonly PlacedWord[];
 }
 
@@ -32,7 +32,7 @@ export interface PlacementStatements {
   readonly attachments: readonly Attachment[];
 }
 
-/** Finds the statements by their words, wherever they stand: what is around them is none of ours. */
+/** Finds the placement statements by their keywords, and ignores all other SQL. */
 export function placementStatements(block: Block, tokens: readonly Token[]): PlacementStatements {
   return new StatementReader(block, tokens).read();
 }
@@ -40,7 +40,7 @@ export function placementStatements(block: Block, tokens: readonly Token[]): Pla
 const targetKinds = ['TABLE', 'DATABASE', 'RANGE'] as const;
 
 class StatementReader extends TokenReader {
-  /** What the statement at hand makes or changes. */
+  /** The object that the current statement creates or alters. */
   private target: PolicyTarget | undefined;
 
   read(): PlacementStatements {
@@ -61,7 +61,7 @@ class StatementReader extends TokenReader {
       if (attachment !== undefined) attachments.push(attachment);
       else this.followTarget();
     }
-    // A statement that a program fills in is judged when it is filled in.
+    // A statement with placeholders cannot be checked until a program fills them in.
     return {
       policies: policies.filter((statement) => !isTemplate(statement)),
       attachments,
@@ -81,14 +81,14 @@ class StatementReader extends TokenReader {
     const last = this.tokens[start + skip + 1];
     const first = this.tokens[start];
     const head = this.place(first?.from ?? 0, last?.to ?? 0);
-    // Where the name is forgotten, the first option stands in its place.
+    // If the name is missing, the next word is the first option.
     const name = this.symbol(1) === '=' ? undefined : this.identifier();
     const { options, strays } = this.options();
     const lower = kind === 'CREATE' ? 'create' : kind === 'ALTER' ? 'alter' : 'drop';
     return { kind: lower, orReplace, ifExists, head, name, options, strays };
   }
 
-  /** Up to the end of the statement: a semicolon, another delimiter, the next statement. */
+  /** Reads options up to the end of the statement, which is a semicolon, another delimiter or the next statement. */
   private options(): Pick<PolicyStatement, 'options' | 'strays'> {
     const options: WrittenOption[] = [];
     const strays: PlacedWord[] = [];
@@ -112,7 +112,7 @@ class StatementReader extends TokenReader {
     const token = this.tokens[this.at];
     const bare = (whole: number): WrittenOption => ({ name, whole: this.place(from, whole) });
     if (token === undefined || token.kind === 'symbol') return bare(name.at.to);
-    // Without `=` a word begins the next option.
+    // Without `=`, a word begins the next option.
     if (!hasEquals && (token.kind === 'word' || token.kind === 'name')) return bare(name.at.to);
     this.at++;
     const whole = this.place(from, token.to);
@@ -132,7 +132,10 @@ class StatementReader extends TokenReader {
     return { policy: isDefault ? undefined : policy, target: this.target };
   }
 
-  /** `CREATE TABLE IF NOT EXISTS db.orders`, `ALTER DATABASE db`, `ALTER RANGE global`, `PARTITION p0`. */
+  /**
+   * Tracks the current target, as in `CREATE TABLE db.orders`, `ALTER DATABASE db`, `ALTER RANGE global` or
+   * `PARTITION p0`.
+   */
   private followTarget(): void {
     const word = this.upper(0);
     const next = this.tokens[this.at + 1];
@@ -160,7 +163,7 @@ class StatementReader extends TokenReader {
   }
 }
 
-/** Holes of a template or of a prepared statement: `{{ name }}`, `${regions}`, `%s`, `?`, `:name`. */
+/** Returns whether a statement has a placeholder, such as `{{ name }}`, `${regions}`, `%s`, `?` or `:name`. */
 function isTemplate({ strays }: PolicyStatement): boolean {
   return strays.some(({ text }) => '{}[]<>%:?@'.includes(text[0] ?? ' '));
 }

@@ -1,4 +1,4 @@
-/** Reads `SET TIFLASH REPLICA`, and the statements that decide which tables it reaches. Source: pingcap/tidb, parser.y. */
+/** Reads `SET TIFLASH REPLICA`, and the statements that decide which tables it affects. Source: pingcap/tidb, parser.y. */
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Block, Place } from '../../../base/text/tree/node';
@@ -10,25 +10,28 @@ import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
 export interface ReadTiflash {
-  /** Without those that TiDB would refuse. */
+  /** The statements that TiDB would accept. */
   readonly statements: readonly TiflashStatement[];
-  /** Each `SET TIFLASH REPLICA` with what follows it. */
+  /** The place of each `SET TIFLASH REPLICA` clause, including its count and labels. */
   readonly clauses: readonly Place[];
   readonly findings: readonly Finding[];
 }
 
-/** Returns no statement for a text that sets no replicas, whatever tables it creates. */
+/**
+ * Reads the statements about TiFlash replicas. Returns no statements if the text sets no replicas, even if it creates
+ * tables.
+ */
 export function readTiflash(block: Block, tokens: readonly Token[]): ReadTiflash {
   return new TiflashReader(block, tokens).read();
 }
 
-/** The start of a hole that a program fills in: `{{ n }}`, `${n}`, `%d`, `?`, `:n`. */
+/** Matches the start of a placeholder, such as `{{ n }}`, `${n}`, `%d`, `?` or `:n`. */
 const hole = /^[{[<%:?@$]/;
 
 class TiflashReader extends TokenReader {
-  /** The database in use. */
+  /** The database of the last USE. */
   private database: string | undefined;
-  /** What the ALTER at hand changes. */
+  /** The object that the current ALTER changes. */
   private altered: Pick<SetReplicas, 'kind' | 'name'> | undefined;
   private readonly statements: TiflashStatement[] = [];
   private readonly clauses: Place[] = [];
@@ -105,7 +108,7 @@ class TiflashReader extends TokenReader {
     }
   }
 
-  /** `start` is the index of the token SET. */
+  /** Reads the count and labels of `SET TIFLASH REPLICA`. `start` is the index of the token SET. */
   private setReplicas(start: number): void {
     const from = this.tokens[start]?.from ?? 0;
     const clause = () => this.place(from, this.tokens[this.at - 1]?.to ?? from);
@@ -125,7 +128,7 @@ class TiflashReader extends TokenReader {
       this.statements.push({ ...this.altered, count: Number(text), countAt, labels });
   }
 
-  /** Reads `LOCATION LABELS "a", "b"`. Returns undefined where it has a hole, or where TiDB would refuse it. */
+  /** Reads `LOCATION LABELS "a", "b"`. Returns undefined if the list has a placeholder or is invalid. */
   private labels(): PlacedWord[] | undefined {
     const isSpelt = this.upper(1) === 'LABELS';
     this.at += isSpelt ? 2 : 1;
@@ -158,7 +161,7 @@ class TiflashReader extends TokenReader {
     return { database: isQualified ? first : this.database, table };
   }
 
-  /** Steps over these words, if they come next. */
+  /** Consumes these words if they come next, and returns whether they did. */
   private take(...words: string[]): boolean {
     const isThere = words.every((word, ahead) => this.upper(ahead) === word);
     if (isThere) this.at += words.length;

@@ -1,4 +1,4 @@
-/** A position in the tokens of a SQL text, from which the readers of statements look ahead. */
+/** Provides a cursor over SQL tokens, with look-ahead, as the base class of the statement readers. */
 
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
@@ -28,7 +28,7 @@ export class TokenReader {
 
   protected upper(ahead: number): string {
     const token = this.tokens[this.at + ahead];
-    // No word that is looked for is longer; a generated file has words of megabytes.
+    // No keyword is this long. The check avoids copying the megabyte-long words of a generated file.
     return token?.kind === 'word' && token.to - token.from < 16 ? this.text(token).toUpperCase() : '';
   }
 

@@ -1,11 +1,11 @@
 /**
- * SQL to tokens: just enough to find the statements on placement among all others, whatever stands around them.
- * Comments are left out, but for those that TiDB reads as code: a TiDB feature comment and MySQL's versioned one.
+ * Splits SQL into tokens, in just enough detail to find placement statements. Comments are skipped, except those that
+ * TiDB reads as code: TiDB's feature comments and MySQL's versioned comments.
  */
 
 export type TokenKind = 'word' | 'name' | 'string' | 'number' | 'symbol';
 
-/** Offsets into the text; `name` is an identifier in backquotes. */
+/** A token with its offsets in the text. The kind `name` is an identifier in backquotes. */
 export interface Token {
   readonly kind: TokenKind;
   readonly from: number;
@@ -14,23 +14,23 @@ export interface Token {
 
 const space = /\s+/y;
 const lineComment = /--(?=\s|$)[^\n]*|#[^\n]*/y;
-/** The head of code in a comment; its end is stepped over as it comes. */
+/** Matches the opening mark of a comment that holds code. The closing mark is skipped separately. */
 const codeHead = /\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)/y;
-/** By ASCII code. All other characters may be in a word too. */
+/** A table by ASCII code: 1 if the character can be part of a word. All non-ASCII characters can. */
 const isInWord = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\w$]/.test(String.fromCharCode(code)) ? 1 : 0,
 );
-/** By ASCII code: no white space, comment or mark starts with it. */
+/** A table by ASCII code: 1 if the character cannot start white space, a comment or a comment mark. */
 const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\s#*/-]/.test(String.fromCharCode(code)) ? 0 : 1,
 );
 
-/** Never throws and takes time linear in the text; what is not closed ends with the text. */
+/** Yields the tokens of a text in linear time, and never throws. An unclosed string or comment extends to the end. */
 export function* tokensOf(text: string, from = 0): Generator<Token> {
   for (let token = tokenFrom(text, from); token !== undefined; token = tokenFrom(text, token.to)) yield token;
 }
 
-/** The first token from this offset on. */
+/** Returns the first token at or after an offset. */
 export function tokenFrom(text: string, start: number): Token | undefined {
   let from = start;
   for (let past = endOfNothing(text, from); past > from; past = endOfNothing(text, from)) from = past;
@@ -50,10 +50,10 @@ export function tokenFrom(text: string, start: number): Token | undefined {
     : { kind: isNumber ? 'number' : 'word', from, to };
 }
 
-/** The end of white space, of a comment, or of the marks around code in a comment; `at` where there is none. */
+/** Returns the end of the white space, comment or code-comment mark at `at`, or `at` itself if there is none. */
 function endOfNothing(text: string, at: number): number {
   if (at >= text.length) return at;
-  // A large schema has millions of tokens, so the patterns are tried only where one of them can match.
+  // A large schema has millions of tokens, so the patterns are tried only if one of them can match.
   const first = text.charCodeAt(at);
   if (first === 32) return at + 1;
   if (isNeverNothing[first] === 1) return at;
@@ -66,7 +66,7 @@ function endOfNothing(text: string, at: number): number {
   return end < 0 ? text.length : end + 2;
 }
 
-/** The offset behind the closing quote, or the end of the text. */
+/** Returns the offset after the closing quote, or the end of the text. */
 export function endOfQuoted(text: string, from: number, quote: string): number {
   for (let at = from + 1; at < text.length; at++) {
     const letter = text[at];

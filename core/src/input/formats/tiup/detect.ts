@@ -1,4 +1,4 @@
-/** Whether a document is a TiUP topology, by what it contains. */
+/** Detects from its content whether a document is a TiUP topology. */
 
 import { surely } from '../../../base/findings/nearest';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
@@ -8,7 +8,7 @@ import { mapSections, serverSections } from '../../schemas/tiup/topology';
 import { readReplication } from '../replication';
 import { serverItems } from './items';
 
-/** A section or two that only TiUP has is enough; `global` or one word that others use too is not. */
+/** The score from which a map is a topology. One or two TiUP sections reach it, but `global` or one common word does not. */
 const enough = 3;
 
 const serverFields = new Map(
@@ -17,16 +17,16 @@ const serverFields = new Map(
 const mapKeys = new Map(
   mapSections.map((section) => [section.name, new Set(section.fields.map((field) => field.name))]),
 );
-/** Names that nobody else gives to a list. */
+/** The section names that only TiUP uses. */
 const distinctive = new Set(['tikv_servers', 'tidb_servers', 'pd_servers', 'tiflash_servers']);
-/** Topologies of TiDB Data Migration and of TiDB Enterprise Manager have much in common with ours and are none. */
+/** Keys that mark a similar but different format: TiDB Data Migration, TiDB Enterprise Manager or Kubernetes. */
 const foreign = ['master_servers', 'worker_servers', 'em_cluster_servers', 'apiVersion'];
 
-/** How much a map looks like a topology; from 3 on it is one. */
+/** Returns a score for how much a map looks like a topology. A score of `enough` or more means that it is one. */
 function topologyScore(map: MapNode | undefined): number {
   if (map === undefined || foreign.some((key) => find(map, key) !== undefined)) return 0;
   let score = 0;
-  // Variables of Ansible have lists of names, beside others of their own.
+  // Ansible's variable files have lists of names under the same keys, next to keys of their own.
   const hasOthers = entries(map).some(({ key }) => !serverFields.has(key.text) && !mapKeys.has(key.text));
   for (const pair of entries(map)) {
     const name = pair.key.text;
@@ -40,16 +40,16 @@ function topologyScore(map: MapNode | undefined): number {
 
 function sectionScore(name: string, value: YamlNode | undefined): number {
   if (holdsHosts(value) || holdsFields(value, serverFields.get(name))) return 3;
-  // Of a name that only TiUP has, an alias without an anchor can only be a slip.
+  // Under a TiUP-only name, an undefined alias must be a mistake in a topology.
   if (distinctive.has(name) && value?.kind === 'alias' && resolve(value) === undefined) return 3;
   const map = asMap(value);
-  // Ansible keeps groups of the same names as maps of `hosts`.
+  // Ansible inventories have groups of the same names, as maps with `hosts`.
   if (map !== undefined && ['hosts', 'children', 'vars'].some((key) => find(map, key) !== undefined))
     return 0;
   return distinctive.has(name) ? 2 : 1;
 }
 
-/** A list of maps of which one names a host. */
+/** Returns whether a value is a list in which at least one map has a `host`. */
 function holdsHosts(value: YamlNode | undefined): boolean {
   const list = resolve(value);
   if (list?.kind !== 'sequence') return false;
@@ -63,7 +63,7 @@ function holdsTexts(value: YamlNode | undefined): boolean {
   );
 }
 
-/** A list of which every map has none but fields of the section: a host is what was forgotten. */
+/** Returns whether a value is a list of maps with only the section's fields. Such items may lack only their host. */
 function holdsFields(value: YamlNode | undefined, fields: ReadonlySet<string> | undefined): boolean {
   const list = resolve(value);
   if (list?.kind !== 'sequence' || fields === undefined) return false;
@@ -72,7 +72,10 @@ function holdsFields(value: YamlNode | undefined, fields: ReadonlySet<string> | 
   return keys.length > 0 && keys.every((key) => fields.has(key));
 }
 
-/** `tidb_server` can only be meant as ours; another list of servers speaks for a topology beside others. */
+/**
+ * Returns the score of an unknown section. A near miss such as `tidb_server` is decisive, and another server list
+ * adds 1.
+ */
 function misspelt(name: string): number {
   if ([...serverFields.keys()].some((known) => surely(name, known))) return 3;
   return /_(server|servers|masters|workers)$/.test(name) ? 1 : 0;
@@ -81,7 +84,7 @@ function misspelt(name: string): number {
 function mapScore(name: string, value: YamlNode | undefined, topology: MapNode): number {
   const map = asMap(value);
   const known = mapKeys.get(name);
-  // Settings that were indented to the wrong place stand beside an empty `server_configs`.
+  // A top-level `tidb` next to an empty `server_configs` suggests settings with the wrong indentation.
   if (map === undefined && name === 'server_configs') return find(topology, 'tidb') === undefined ? 1 : 3;
   if (map === undefined || known === undefined) return 0;
   const recognised = entries(map).filter((pair) => known.has(pair.key.text) && pair.key.text !== 'grafana');
@@ -92,11 +95,11 @@ function mapScore(name: string, value: YamlNode | undefined, topology: MapNode):
 export interface Detected {
   readonly kind: Extract<DocumentKind, 'tiup' | 'tiup-meta' | 'tiup-scale-out'>;
   readonly topology: MapNode;
-  /** `meta.yaml`'s own map, around the topology. */
+  /** The outer map of a `meta.yaml`, which contains the topology. */
   readonly meta: MapNode | undefined;
-  /** Rules on the whole cluster have nothing to stand on. */
+  /** True if the file is only a part of a cluster, so that cluster-wide rules do not apply. */
   readonly fragment: boolean;
-  /** It lacks sections that a cluster needs. A cluster of stores does, and is no fragment. */
+  /** True if the file lacks sections that a cluster needs. A cluster of only stores is incomplete, but not a fragment. */
   readonly isIncomplete: boolean;
 }
 
@@ -122,8 +125,8 @@ export function detectTopology(root: YamlNode | undefined, file: ParsedFile): De
 }
 
 /**
- * Location labels, which a scale-out file cannot set, and a store for each replica. TiDB's page "Schedule Replicas by
- * Topology Labels" shows such a file without PD.
+ * Returns whether a file has location labels, which a scale-out file cannot set, and a store for each replica. TiDB's
+ * page "Schedule Replicas by Topology Labels" shows such a file without PD.
  */
 function isClusterOfStores(topology: MapNode): boolean {
   const pd = mapAt(topology, 'server_configs', 'pd');
@@ -133,14 +136,17 @@ function isClusterOfStores(topology: MapNode): boolean {
   return stores.length >= maxReplicas.value;
 }
 
-/** People copy the settings of their topology into a scale-out file. Its name or its base then says what it is. */
+/**
+ * Returns whether the name or a `base` directive marks a scale-out file. Its content can mislead, as users copy
+ * settings into it.
+ */
 function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
   return /scale[-_ .]?out[^/]*$/i.test(path) || directives.some(({ name }) => name === 'base');
 }
 
 /**
- * A whole cluster, servers to be added to one, or a part of a file: settings alone (a snippet for `edit-config`), or
- * servers under a name that is being typed.
+ * Classifies a topology as a whole cluster, servers to add, or a part. A part has only settings (a snippet for
+ * `edit-config`), or has servers under a half-typed section name.
  */
 function shapeOf(topology: MapNode): 'whole' | 'servers' | 'part' {
   const names = new Set(serverItems(topology).map(({ section }) => section.name));

@@ -1,9 +1,9 @@
-/** Directories as TiUP joins and compares them: Go's `filepath`, always with slashes. */
+/** Joins and compares directories as TiUP does, with the rules of Go's `filepath` and forward slashes. */
 
-/** Nearly all are as they should be, and there are thousands. */
+/** Matches a path that is already clean. This fast path matters, because a large topology has thousands of paths. */
 const isClean = /^(?:\/(?!\.\.?(?:\/|$))[^/]+)+$/;
 
-/** The shortest equal path: no `.`, no `..` that can be resolved, no doubled or trailing slash. */
+/** Returns the shortest equivalent path, without `.`, resolvable `..`, and doubled or trailing slashes. */
 export function cleanDir(dir: string): string {
   if (isClean.test(dir)) return dir;
   const rooted = dir.startsWith('/');
@@ -23,18 +23,18 @@ export function joinDirs(...dirs: readonly string[]): string {
   return parts.length === 0 ? '' : cleanDir(parts.join('/'));
 }
 
-/** A directory as the deploy user sees it: a relative one is below the home. */
+/** Returns an absolute directory. A relative path is resolved against the deploy user's home. */
 export function absDir(user: string, dir: string): string {
   const path = dir.trim();
   return path.startsWith('/') ? cleanDir(path) : joinDirs('/home', user.trim(), path);
 }
 
-/** A relative directory below `parent`; an absolute one as it is. */
+/** Resolves a relative directory against `parent`. An absolute directory is returned unchanged. */
 export function below(parent: string, dir: string): string {
   return dir.startsWith('/') ? dir : joinDirs(parent, dir);
 }
 
-/** The directory itself and all that hold it, the nearest first. */
+/** Returns a directory and all its ancestors, nearest first. */
 export function withParents(dir: string): string[] {
   const found: string[] = [];
   for (let at = cleanDir(dir); ; at = at.slice(0, Math.max(at.lastIndexOf('/'), 0))) {
@@ -43,7 +43,7 @@ export function withParents(dir: string): string[] {
   }
 }
 
-/** `/data/tikv-20160` for another port. */
+/** Replaces a port number in a directory such as `/data/tikv-20160`. */
 export function withPort(dir: string, from: number, to: number): string {
   return dir.replace(new RegExp(`(?<![0-9])${from}(?![0-9])`, 'g'), String(to));
 }

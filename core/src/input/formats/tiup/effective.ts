@@ -1,6 +1,6 @@
 /**
- * The values in force: what a topology says, with TiUP's defaults and derived names and directories filled in,
- * as `Specification.UnmarshalYAML` leaves it. Free maps (`config`) stay in the tree and are read where wanted.
+ * Computes the effective values of a topology, with TiUP's defaults and derived names and directories, as after
+ * `Specification.UnmarshalYAML`. Untyped maps such as `config` stay in the tree and are read on demand.
  */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
@@ -19,7 +19,7 @@ import { joinDirs } from './dirs';
 import { tiflashDataDir } from './tiflash-dirs';
 
 export type Value = string | number | boolean;
-/** Fields by name; one that is absent is empty, zero or false. */
+/** The values by field name. A missing field means empty, zero or false. */
 export type Values = Readonly<Record<string, Value>>;
 
 export interface EffectiveInstance {
@@ -27,9 +27,9 @@ export interface EffectiveInstance {
   readonly values: Values;
   readonly node: MapNode;
   readonly host: string;
-  /** The address over which TiUP reaches the machine: two instances of one share its directories. */
+  /** The address that TiUP connects to. Instances with the same address share one file system. */
   readonly machine: string;
-  /** `host:port`, as commands name an instance. */
+  /** The instance's name in commands: `host:port`. */
   readonly id: string;
 }
 
@@ -38,21 +38,24 @@ export interface EffectiveTopology {
   readonly monitored: Values;
   readonly componentVersions: Values;
   readonly componentSources: Values;
-  /** In the file's order, those of a scale-out last, so that a clash is told of what came later. */
+  /**
+   * The instances in the file's order, with those of a scale-out last, so that a conflict is reported on the later
+   * instance.
+   */
   readonly instances: readonly EffectiveInstance[];
-  /** The map that holds `global`, `server_configs` and their like. */
+  /** The map that holds `global`, `server_configs` and the other top-level sections. */
   readonly root: MapNode | undefined;
-  /** What a refusal of the whole is pinned to. */
+  /** The place for findings about the whole topology. */
   readonly place: Place;
 }
 
-/** An item of a section, as the file has it. */
+/** An item of a server section, as it is written. */
 export interface Item {
   readonly section: ServerSection;
   readonly node: MapNode;
 }
 
-/** Returns the values in force. `root` gives what instances inherit, and `items` are the instances of one file or of several. */
+/** Returns the effective values. `root` has the values that instances inherit. `items` may come from several files. */
 export function effectiveTopology(
   root: MapNode | undefined,
   items: readonly Item[],
@@ -84,7 +87,7 @@ function monitoredValues(own: Values, global: Values): Values {
   };
 }
 
-/** Kept as long as the item's node lives: a keystroke changes one item of a thousand. */
+/** A cache of instances by their nodes. A keystroke changes only one item, so the others are reused. */
 const known = new WeakMap<MapNode, { readonly inherited: string; readonly instance: EffectiveInstance }>();
 
 const eachInstance = rememberedEach<Item, EffectiveInstance>();
@@ -122,7 +125,10 @@ function resolveInstance({ section, node }: Item, global: Values): EffectiveInst
   };
 }
 
-/** What a field holds where the instance says nothing. `directory` is the instance's own name for one. */
+/**
+ * Returns the value of a field that an instance does not set. `directory` is the instance's folder name, such as
+ * `tikv-20160`.
+ */
 function derive(
   derivation: Derivation,
   section: ServerSection,
@@ -148,21 +154,21 @@ function derive(
       const prefix = section.memberPrefix ?? section.prefix;
       return `${prefix}-${textOf(own, 'host')}-${numberOf(own, section.mainPort)}`;
     }
-    // Both are made later: when a version is known, and when configurations are written.
+    // TiUP derives these two later: once the version is known, and when it writes the configurations.
     case 'ng-port':
     case 'listen-host':
       return undefined;
   }
 }
 
-/** The names of a repository: `x86_64` and `aarch64` are what the machines call themselves. */
+/** Normalizes an architecture to the name in TiUP's repository: `x86_64` is `amd64`, and `aarch64` is `arm64`. */
 function platformName(name: string): string {
   const lower = name.toLowerCase();
   if (lower === 'x86_64') return 'amd64';
   return lower === 'aarch64' ? 'arm64' : lower;
 }
 
-/** The fields of a typed map by their names, and what holds where none is written. */
+/** Indexes the fields of a typed map by name, and collects their defaults and derivations. */
 const prepared = remembered((fields: readonly Field[]) => ({
   byName: new Map(fields.map((field) => [field.name, field])),
   fallbacks: Object.fromEntries(
@@ -171,12 +177,12 @@ const prepared = remembered((fields: readonly Field[]) => ({
   derived: fields.flatMap(({ name, derived }) => (derived === undefined ? [] : [{ name, derived }])),
 }));
 
-/** The scalar fields of a typed map with their defaults. What TiUP could not decode is left out. */
+/** Returns the scalar fields of a typed map, with defaults. A value that TiUP cannot decode is left out. */
 function valuesOf(map: MapNode | undefined, fields: readonly Field[]): Values {
   const { byName, fallbacks } = prepared(fields);
   const values: Record<string, Value> = { ...fallbacks };
 
-  // Of a duplicated key the last one counts, as it comes last.
+  // If a key is repeated, the last value wins.
   for (const { key, value: node } of entries(map)) {
     const field = byName.get(key.text);
     if (field === undefined) continue;
@@ -187,7 +193,7 @@ function valuesOf(map: MapNode | undefined, fields: readonly Field[]): Values {
   return values;
 }
 
-/** In place of a value of which nothing can be said, so that no default stands in for it either. */
+/** Marks a value that cannot be decoded, so that the default does not replace it. */
 const unreadable = Symbol('unreadable');
 
 function written(node: YamlNode | undefined, { type }: Field): Value | typeof unreadable | undefined {
@@ -233,16 +239,16 @@ export function idOf({ id }: EffectiveInstance): string {
   return id;
 }
 
-/** Where a field is written, else the instance's host, else its first key. */
+/** Returns the place of a field's value, or else of the instance's host, or else of its first key. */
 export function placeOf({ node }: EffectiveInstance, field: string): Place {
   return find(node, field)?.value ?? find(node, 'host')?.value ?? firstToken(node);
 }
 
-/** The instances of each machine, and of each address, in the file's order. */
+/** Groups the instances by machine, in the file's order. `hostsOf` groups them by host. */
 export const machinesOf = rememberedGroups(machineOf);
 export const hostsOf = rememberedGroups(hostOf);
 
-/** For each whether no other is on its host. */
+/** Returns, for each instance, whether it is the only instance on its host. */
 function areAlone(instances: readonly EffectiveInstance[]): readonly boolean[] {
   return areUnique(eachHost(instances, '', hostOf));
 }
@@ -255,15 +261,15 @@ const areUnique = remembered((hosts: readonly string[]) => {
   return hosts.map((host) => isUnique.get(host) === true);
 });
 
-/** The instances that share their host with another, in the file's order. */
+/** Returns the instances that share their host with another instance, in the file's order. */
 export function sharingHosts(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
   const alone = areAlone(instances);
   return instances.filter((_, at) => !alone[at]);
 }
 
 /**
- * Those that can clash on their host: with another, or with themselves. `tidy` says of each that the latter does not
- * happen, which is so of most.
+ * Returns the instances that may have a conflict: those that share a host, and those that conflict with themselves.
+ * `tidy` is true for each instance that has no conflict with itself.
  */
 export function comparable(
   instances: readonly EffectiveInstance[],

@@ -1,8 +1,11 @@
-/** What TiUP does to the values in force after it has validated them, before it touches a machine. */
+/** Expands relative directories as TiUP does after its validation and before it deploys. */
 import { absDir, below } from './dirs';
 import { type EffectiveInstance, type EffectiveTopology, textOf, type Values } from './effective';
 
-/** Makes every directory absolute: deploy directories below the user's home, the others below those. */
+/**
+ * Makes every directory absolute. A deploy directory is relative to the user's home, and the others to the deploy
+ * directory.
+ */
 export function expandRelativeDirs(topology: EffectiveTopology): EffectiveTopology {
   const user = textOf(topology.global, 'user');
   return {
@@ -30,13 +33,13 @@ function expand(values: Values, user: string): Values {
   };
 }
 
-/** The data directories of an instance, absolute. */
+/** Returns the absolute data directories of an instance. */
 export function dataDirs({ values }: EffectiveInstance): string[] {
   const dirs = textOf(values, 'data_dir');
   return dirs === '' ? [] : dirs.split(',').map((dir) => below(textOf(values, 'deploy_dir'), dir));
 }
 
-/** Where an instance writes its logs; one whose section has no such field writes below its deploy directory. */
+/** Returns the log directory of an instance. The default is `log` in its deploy directory. */
 export function logDir({ values }: EffectiveInstance): string {
   return below(textOf(values, 'deploy_dir'), textOf(values, 'log_dir') || 'log');
 }

@@ -1,8 +1,8 @@
-/** What `edit-config` lets a user change. */
+/** Decides which changes TiUP's `edit-config` allows. */
 import type { Field } from '../../schemas/tiup/field';
 import type { Values } from './effective';
 
-/** Whether `edit-config` lets a field go from one value to another. */
+/** Returns whether `edit-config` allows a field to change from one value to another. */
 export function isEditable(
   { mutability }: Field,
   before: Values[string] | undefined,
@@ -11,7 +11,7 @@ export function isEditable(
   return mutability === 'expandable' ? grows(before, after) : mutability !== 'immutable';
 }
 
-/** The same first directory, and none of the others gone. */
+/** Returns whether a list of directories keeps its first entry and loses none of the others. */
 function grows(before: Values[string] | undefined, after: Values[string] | undefined): boolean {
   const [from, to] = [dirsOf(before), dirsOf(after)];
   return from[0] === to[0] && from.every((dir) => to.includes(dir));

@@ -1,4 +1,4 @@
-/** One item of a server section as an instance of the model. */
+/** Converts one item of a server section to an `Instance`. */
 
 import { present } from '../../../base/collections/present';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
@@ -15,7 +15,7 @@ import { mergeLabels, readLabels } from './labels';
 import { labelPath, type Shared } from './shared';
 import { tiflashDataDir } from './tiflash-dirs';
 
-/** Returns what an item says by itself. It is kept as long as its node lives, since a keystroke changes one item. */
+/** Returns the values that an item states itself. They are cached by node, because a keystroke changes only one item. */
 const readOwn = rememberedPair((section: ServerSection, item: MapNode) => {
   const config = mapAt(item, 'config');
   const learnerConfig = mapAt(item, 'learner_config');
@@ -37,12 +37,12 @@ const readOwn = rememberedPair((section: ServerSection, item: MapNode) => {
 
 type Own = ReturnType<typeof readOwn>;
 
-/** Reads an item, with what `shared` adds to it. An item without a host still is an instance. */
+/** Reads an item, with the values that it inherits from `shared`. An item without a host is still an instance. */
 export function readInstance(item: MapNode, section: ServerSection, shared: Shared): Instance {
   return instanceOf(shared, readOwn(section, item));
 }
 
-/** The same item gives the same instance, so what rules and engines make of it can be kept too. */
+/** The same item gives the same object, so that caches keyed by the instance stay valid. */
 const instanceOf = rememberedPair(makeInstance);
 
 function makeInstance(shared: Shared, own: Own): Instance {
@@ -85,14 +85,14 @@ function memberName(own: Own, section: ServerSection, host: string): Sourced<str
   return { value: `${section.memberPrefix ?? section.prefix}-${host}-${own.port.value}`, origin: 'derived' };
 }
 
-/** A non-empty scalar; TiUP takes any scalar for a string. */
+/** Returns a non-empty scalar as text. TiUP accepts any scalar for a string. */
 function textOf(node: YamlNode | undefined): Sourced<string> | undefined {
   const scalar = asScalar(node);
   if (scalar === undefined || isNull(scalar) || scalar.text === '') return undefined;
   return fromFile(scalar.text, scalar);
 }
 
-/** The main port: as written, or the section's default where nothing, zero or nonsense stands. */
+/** Returns the main port. Falls back to the section's default if the port is missing, zero or invalid. */
 function portOf(item: MapNode, section: ServerSection): Sourced<number> {
   const scalar = scalarAt(item, section.mainPort);
   const value = scalar === undefined ? undefined : meantInt(scalar);
@@ -101,7 +101,7 @@ function portOf(item: MapNode, section: ServerSection): Sourced<number> {
   return byDefault(typeof fallback === 'number' ? fallback : 0);
 }
 
-/** `own` is merged over `global` key by key, as TiUP does; so is `config` over what all instances share. */
+/** Returns an instance's limits. As in TiUP, `own` overrides `global` key by key, and `config` overrides `sharedConfig`. */
 function readResources(
   own: MapNode | undefined,
   global: MapNode | undefined,
@@ -117,7 +117,7 @@ function readResources(
   });
 }
 
-/** All stores ask for it. */
+/** The shared capacity is memoized, because every store reads it. */
 const sharedCapacity = remembered((config: MapNode) => capacity(config));
 
 function limitOf(
@@ -131,7 +131,10 @@ function limitOf(
   return scalar === undefined || value === undefined ? undefined : { value, origin, at: scalar };
 }
 
-/** `raftstore.capacity`: what TiKV tells PD as the size of its disk; 0 means the whole disk. */
+/**
+ * Returns `raftstore.capacity`, the disk size that TiKV reports to PD. Returns undefined for 0, which means the whole
+ * disk.
+ */
 function capacity(config: MapNode | undefined): Sourced<number> | undefined {
   const scalar = asScalar(findPath(config, 'raftstore.capacity')?.value);
   const value = scalar === undefined ? undefined : parseReadableSize(scalar.text);

@@ -1,4 +1,4 @@
-/** The instances of a topology as its tree has them, in the file's order. */
+/** Lists the server sections of a topology with their items, in the file's order. */
 
 import { surely } from '../../../base/findings/nearest';
 import type { MapNode, Pair } from '../../../base/text/tree/node';
@@ -9,18 +9,18 @@ import { serverSections } from '../../schemas/tiup/topology';
 export interface SectionItems {
   readonly section: ServerSection;
   readonly pair: Pair;
-  /** Items that are maps; anything else there is a finding and no instance. */
+  /** The items that are maps. Any other item is reported and is not an instance. */
   readonly items: readonly MapNode[];
 }
 
 const sectionsByName = new Map(serverSections.map((section) => [section.name, section]));
 
-/** A map with more keys than that is no topology that a hand slipped in: near names are not looked for. */
+/** The most keys of a map in which misspelt names are looked for. A larger map is not written by hand. */
 export const handWrittenKeysMax = 200;
 
 /**
- * The section that a key at the top stands for. One letter wrong still is that section, if the right name is not
- * there too: it is reported, and what it holds is read all the same, so that nothing seems to be missing.
+ * Returns the section that a top-level key names. A key with one typo counts too, unless the correct key is also
+ * present. The typo is reported elsewhere, and reading the section avoids follow-up findings about missing servers.
  */
 export function sectionOf(key: string, topology: MapNode): ServerSection | undefined {
   const exact = sectionsByName.get(key);

@@ -1,4 +1,4 @@
-/** Labels of an instance, in every spelling that TiUP passes on. */
+/** Reads the labels of an instance, in every spelling that TiUP passes on. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar } from '../../../base/text/tree/walk';
@@ -8,7 +8,10 @@ import { findBelow, findPath } from '../keys';
 import { isString } from './decode';
 import { textLabels } from './text-labels';
 
-/** The labels below `path` (`server.labels`), or in a text there; entries that hold no scalar are no labels and left out. */
+/**
+ * Returns the labels below `path` (`server.labels`), or in a string at that path. Entries without a scalar value are
+ * skipped.
+ */
 export function readLabels(map: MapNode | undefined, path: string, where: LabelHome): Label[] {
   const labels: Label[] = [];
   const found = findBelow(map, path);
@@ -31,7 +34,7 @@ export function readLabels(map: MapNode | undefined, path: string, where: LabelH
   return labels;
 }
 
-/** `own` with those of `inherited` whose key it does not set, as TiUP merges `server_configs` below `config`. */
+/** Returns `own` plus the inherited labels whose keys it lacks, as TiUP merges `server_configs` into `config`. */
 export function mergeLabels(own: readonly Label[], inherited: readonly Label[]): readonly Label[] {
   if (inherited.length === 0) return own;
   const keys = new Set(own.map((label) => label.key));

@@ -1,4 +1,4 @@
-/** The values in force of a cluster of the model; a scale-out's are those of the cluster as it will be. */
+/** Computes the effective values of a `Cluster`. For a scale-out file, they describe the cluster after the scale-out. */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import { asMap } from '../../../base/text/tree/walk';
@@ -16,10 +16,10 @@ function itemOf(instance: Instance): Item | undefined {
   return section === undefined || node === undefined ? undefined : { section, node };
 }
 
-/** Rules, completion and hover ask for it; of one reading it is the same. */
+/** Returns the effective topology of a cluster. It is memoized, because rules, completion and hover all use it. */
 export const topologyOf = remembered((cluster: Cluster): EffectiveTopology => {
   const items = eachItem(cluster.instances, '', itemOf).filter((item) => item !== undefined);
-  // What a lone scale-out file says of `global` is dropped, and what the running cluster says is not known.
+  // TiUP ignores the `global` of a scale-out file, and without a base the cluster's own `global` is unknown.
   const isLone = cluster.kind === 'tiup-scale-out' && cluster.fragment;
   const root = isLone ? undefined : asMap(cluster.root);
   return effectiveTopology(root, items, cluster.sections[0]?.key ?? cluster.place);

@@ -1,4 +1,4 @@
-/** A scale-out file on the cluster that it extends. */
+/** Joins a scale-out file with the cluster that it extends. */
 
 import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../cluster/cluster';
@@ -7,8 +7,8 @@ import { serverItems } from './items';
 import { readShared } from './shared';
 
 /**
- * The cluster as it will be: the base's instances and the file's. TiUP drops `global`, `monitored` and
- * `server_configs` of a scale-out file, so the new instances inherit from the base alone.
+ * Returns the cluster after the scale-out, with the base's instances and the file's. TiUP ignores the `global`,
+ * `monitored` and `server_configs` of a scale-out file, so the new instances inherit only from the base.
  */
 export function joinScaleOut(addition: Cluster, base: Cluster): Cluster {
   const shared = readShared(asMap(base.root));

@@ -1,4 +1,4 @@
-/** Addresses, times and numbers that TiDB Operator checks one by one. */
+/** Validates the single addresses, durations and numbers that TiDB Operator checks. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { fixTo } from '../../../../base/findings/finding';
@@ -22,10 +22,10 @@ const flag = tr('TiDB Operator knows no flag “{text}” of the start script, {
 
 const flags = ['WaitForDnsNameIpMatch', 'PreferPDAddressesOverDiscovery', 'BashShebang', 'NoWaitDNS'];
 
-/** A host in it is all that TiDB Operator does not ask for; without one there is nothing to reach. */
+/** Matches the URL of a PD. It is stricter than TiDB Operator in one way: it requires a host. */
 const pdUrl = /^https?:\/\/(?:\[[0-9a-f:.%]+\]|[^\s/?#:[\]]+)(?::[0-9]*)?(?:[/?#]\S*)?$/i;
 
-/** Settings of one component. */
+/** Validates the settings of one component. */
 export function checkComponentSettings(component: Component): Finding[] {
   const { name, map, path } = component;
   const findings: Finding[] = [];
@@ -52,7 +52,7 @@ export function checkComponentSettings(component: Component): Finding[] {
   return findings;
 }
 
-/** Settings of the cluster. */
+/** Validates the cluster-wide settings. */
 export function checkClusterSettings(spec: MapNode): Finding[] {
   const findings: Finding[] = [];
   for (const [index, scalar] of scalars(spec, 'pdAddresses').entries()) {
@@ -87,20 +87,20 @@ function checkTimeout(tikv: MapNode): Finding[] {
   return [refuse(scalar, duration, { text: scalar.text }, 'spec.tikv.evictLeaderTimeout')];
 }
 
-/** An IPv4 or IPv6 address with the length of its prefix. */
+/** Returns whether a text is an IPv4 or IPv6 range in CIDR notation. */
 function isRange(text: string): boolean {
   const [, ip = '', length = ''] = /^(.+)\/([0-9]{1,3})$/.exec(text.trim()) ?? [];
   if (isIpv4(ip)) return Number(length) <= 32;
   return isIpv6(ip) && Number(length) <= 128;
 }
 
-/** Octets may begin with zeros, as Kubernetes lets them. */
+/** Returns whether a text is an IPv4 address. Like Kubernetes, it allows leading zeros. */
 function isIpv4(ip: string): boolean {
   const parts = ip.split('.');
   return parts.length === 4 && parts.every((part) => /^[0-9]{1,3}$/.test(part) && Number(part) < 256);
 }
 
-/** Eight groups, of which one run of zeros may be left out; the last two may be written as an IPv4 address. */
+/** Returns whether a text is an IPv6 address. It may have one `::`, and may end in an IPv4 address. */
 function isIpv6(ip: string): boolean {
   const tail = /[^:]*$/.exec(ip)?.[0] ?? '';
   const text = isIpv4(tail) ? `${ip.slice(0, -tail.length)}0:0` : ip;

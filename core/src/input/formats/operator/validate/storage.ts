@@ -1,4 +1,4 @@
-/** Volumes: what must be requested, and names that must exist. */
+/** Validates the storage requests and the volume names of a component. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
@@ -53,7 +53,7 @@ function checkRequest({ map, path, head }: Component, upstreamPath: string): Fin
 
 function checkClaims({ map }: Component): Finding[] {
   const pair = find(map, 'storageClaims');
-  // That the list must be there the schema says.
+  // The schema check reports a missing list.
   const list = asSequence(pair?.value);
   if (pair === undefined || list === undefined) return [];
   if (list.items.length === 0) {
@@ -87,7 +87,7 @@ function checkVolumes({ map, path }: Component): Finding[] {
   });
 }
 
-/** The field, the switch that makes it count, and whether the switch is on by itself. */
+/** The fields that name a volume, by component: the field, the switch that enables it, and the switch's default. */
 const volumeNames: Readonly<Record<string, readonly (readonly [string, string, boolean])[]>> = {
   tikv: [
     ['raftLogVolumeName', 'separateRaftLog', false],

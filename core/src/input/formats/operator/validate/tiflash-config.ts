@@ -1,4 +1,4 @@
-/** The few keys of TiFlash's configuration that TiDB Operator reads itself. */
+/** Validates the few keys of TiFlash's configuration that TiDB Operator reads itself. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
@@ -40,7 +40,7 @@ export function checkTiFlashConfig({ map }: Component): Finding[] {
   return findings;
 }
 
-// Where the type is wrong TiDB Operator leaves out the dot before the key; for this key it does not.
+// For a wrong type, TiDB Operator's path has no dot before a log key. For this key it has the dot.
 function checkThreshold(node: Found, key: string): Finding[] {
   if (node.kind === 'scalar' && node.template) return [];
   const value = toJson(node, 'yaml12');
@@ -61,7 +61,7 @@ function checkLog(scalar: Found, key: string): Finding[] {
 
 type Found = Exclude<YamlNode, { kind: 'alias' }>;
 
-/** The value as it is written. */
+/** Returns the value as it is written. */
 function textOf(node: Found): string {
   return node.kind === 'scalar' ? node.text : sourceOf(node);
 }

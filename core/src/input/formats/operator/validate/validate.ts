@@ -1,6 +1,7 @@
 /**
- * What TiDB Operator v1 refuses by itself (pkg/apis/pingcap/v1alpha1/validation/validation.go, ValidateTidbCluster): it
- * then writes the event FailedValidation and leaves the cluster as it is. Paths are spelt as it spells them.
+ * Models the validation of TiDB Operator v1 (pkg/apis/pingcap/v1alpha1/validation/validation.go,
+ * ValidateTidbCluster). On a failure, TiDB Operator writes the event FailedValidation and leaves the cluster
+ * unchanged. The paths in the findings use its spelling.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -34,7 +35,7 @@ export function validateTidbCluster(root: MapNode): Finding[] {
 }
 
 const slots = /^(?:pd|tidb|tikv|tiflash|tiproxy|ticdc)\.tidb\.pingcap\.com\/delete-slots$/;
-/** A qualified name of Kubernetes: an optional DNS prefix, then at most 63 characters. */
+/** Matches a qualified name of Kubernetes: an optional DNS prefix, then at most 63 characters. */
 const qualified =
   /^(?:[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?)*\/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
@@ -45,7 +46,7 @@ const badKey = tr(
   '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and “.”.',
 );
 
-/** Annotations that TiDB Operator reads: which ordinals of a StatefulSet are to be left out. */
+/** Validates the names of annotations, and the `delete-slots` annotations, which list a StatefulSet's skipped ordinals. */
 function checkAnnotations(root: MapNode): Finding[] {
   const annotations = mapAt(root, 'metadata', 'annotations');
 
@@ -63,7 +64,7 @@ function checkAnnotations(root: MapNode): Finding[] {
   });
 }
 
-/** A JSON list of 32-bit integers; Go reads `null` as the empty one. */
+/** Returns whether a text is a JSON list of 32-bit integers. Go reads `null` as the empty list. */
 function isOrdinals(text: string): boolean {
   const value = parseJsonValue(text);
   return (
@@ -78,7 +79,7 @@ const messages = {
   lower: tr('Lower the request to {limit}'),
 };
 
-/** `storage` is left out: it is the volume's size, not a resource of the container. */
+/** Reports requests above their limits. `storage` is skipped, because it is a volume's size and not a container resource. */
 function checkRequests(component: Component): Finding[] {
   return ['cpu', 'memory', 'ephemeral-storage'].flatMap((resource) => {
     const [request, limit] = ['requests', 'limits'].map((key) =>

@@ -1,4 +1,4 @@
-/** What PD takes in a rule, but not as it is meant. */
+/** Reports the parts of a rule that PD accepts but that do not have the intended effect. */
 import type { Finding, Severity } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
@@ -12,14 +12,14 @@ export function checkEffect(raw: RawRule): Finding[] {
   return [...raw.constraints.flatMap(checkConstraint), ...checkIsolation(raw)];
 }
 
-/** PD asks only for a known operator: a constraint that finds no store, or every one, it takes without a word. */
+/** Reports a constraint that matches no store or every store. PD validates only the operator. */
 function checkConstraint({ map, key, op, values, valuesAt }: RawConstraint): Finding[] {
   const code: readonly [string, Severity] = ['bad-constraint', 'error'];
   const isKeyless = key === undefined ? field(map, 'key')?.value === undefined : key.text === '';
   const keyless = isKeyless ? [ruleFinding(code, key ?? headOf(map), messages.noKey)] : [];
   if (op === undefined) return keyless;
   const args = { op: op.text };
-  // Values of another type were told already.
+  // Values of the wrong type have already been reported.
   const isEmpty = valuesAt === undefined || asSequence(field(map, 'values')?.value)?.items.length === 0;
   if ((op.text === 'in' || op.text === 'notIn') && isEmpty) {
     const effect = message(op.text === 'in' ? messages.matchesNone : messages.matchesAll);

@@ -1,4 +1,4 @@
-/** What PD refuses in one rule: all of it, where PD itself stops at the first. */
+/** Reports every error that PD would find in one rule. PD itself stops at the first. */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -14,12 +14,12 @@ import { messages, ruleFinding, writeWord } from './messages';
 import type { RawRule } from './raw-rule';
 
 export interface CheckedRule {
-  /** The rule as PD keeps it; nothing for one that it refuses, or that deletes another. */
+  /** The rule as PD stores it. Undefined if PD rejects the rule, or if the rule deletes another. */
   readonly rule: Rule | undefined;
   readonly findings: readonly Finding[];
 }
 
-/** What only a cluster can tell (its stores, its max-replicas, how its keys are encoded) is left to who knows it. */
+/** A context that accepts any rule. Checks of stores, max-replicas and key encoding need a cluster and run elsewhere. */
 const anyCluster = { keyType: 'raw', maxReplicas: Number.MAX_SAFE_INTEGER, stores: [] };
 
 export function checkRule(raw: RawRule): CheckedRule {
@@ -35,14 +35,14 @@ export function checkRule(raw: RawRule): CheckedRule {
   }
 }
 
-/** Values of another type were told already, and stand here as something that PD takes. */
+/** Builds the rule to validate. Values of the wrong type are already reported, so valid values replace them. */
 function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
   const isMissing = (name: string) => field(raw.map, name)?.value === undefined;
   const text = (name: string, written: string | undefined, fallback: string) =>
     written ?? (isMissing(name) ? '' : fallback);
   const count = raw.count?.value ?? (isMissing('count') ? 0 : 1);
   return {
-    // A bundle without a name is refused as a bundle, once.
+    // A bundle without a name is reported once for the bundle, and not for each rule.
     groupId: text('group_id', raw.groupId?.text, raw.bundle ?? 'pd') || (raw.bundle === '' ? 'pd' : ''),
     id: text('id', raw.id?.text, 'id'),
     index: raw.index,
@@ -62,7 +62,10 @@ function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
   };
 }
 
-/** In a list for `pd-ctl` a count of 0 deletes, and a negative one is left out; only bundles are PD's to refuse. */
+/**
+ * Checks a count below 1 in a list for `pd-ctl`: 0 deletes the rule, and a negative count skips it. In a bundle, PD
+ * rejects both.
+ */
 function checkDeletion({ count, bundle }: RawRule): Finding | undefined {
   if (count === undefined || count.value > 0 || bundle !== undefined) return undefined;
   if (count.value === 0) return ruleFinding(['deletes-rule', 'information'], count.at, messages.deletes);
@@ -135,7 +138,7 @@ function errorMessageOf({ code, figures }: RuleError, raw: RawRule, at: Place): 
   }
 }
 
-/** Where the field of an error stands, if it is written at all. */
+/** Returns the place of the field that an error names, or undefined if the field is missing. */
 function placeOf({ code, field: path = '' }: RuleError, raw: RawRule): Place | undefined {
   if (code === 'witness-on-tiflash') return field(raw.map, 'is_witness')?.value;
   const [, index] = /^label_constraints\.(\d+)/.exec(path) ?? [];
@@ -146,7 +149,7 @@ function placeOf({ code, field: path = '' }: RuleError, raw: RawRule): Place | u
   return field(raw.map, path)?.value;
 }
 
-/** The draft without what was refused, to hear what PD would refuse next. */
+/** Returns the draft with the rejected field corrected, so that the next validation finds the next error. */
 function without(draft: RuleDraft, { code, field: path = '' }: RuleError, raw: RawRule): RuleDraft {
   switch (code) {
     case 'hex':

@@ -1,4 +1,4 @@
-/** What is wrong with the rules of a file together: the same twice, ranges that PD refuses, rules without effect. */
+/** Checks the rules of a file as a set, for duplicates, ranges that PD rejects, and rules without effect. */
 
 import { repeats } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
@@ -12,10 +12,13 @@ import { type RuleList, ruleList } from '../../../../engines/placement/rules/rul
 import type { RuleFile, WrittenRule } from '../../../cluster/placement';
 import { messages, ruleFinding } from './messages';
 
-/** The ranges of more rules than this take too long while somebody types; each rule is still checked. */
+/** The most rules whose ranges are checked. More would be too slow during typing. Each single rule is still checked. */
 const rangesMax = 1000;
 
-/** `complete`: every rule of the file could be read, so that what is missing in a range is missing. */
+/**
+ * Returns the findings for a file's rules as a set. `complete` is true if every rule was readable, so that a gap is
+ * real.
+ */
 export function checkTogether(file: RuleFile, complete: boolean): Finding[] {
   const findings = [...twice(file)];
   if (!complete || file.rules.length > rangesMax) return findings;
@@ -39,13 +42,13 @@ function twice({ rules, groups }: RuleFile): Finding[] {
 interface Scope {
   readonly rules: readonly WrittenRule[];
   readonly groups: Groups;
-  /** These are all the rules that PD will have, so that a range without any is one. */
+  /** True if these are all the rules that PD will have, so that a range without a rule is an error. */
   readonly isAll: boolean;
 }
 
 /**
- * Rules that are judged together. A list of rules says nothing of the groups, which may override one another; so
- * each group is judged alone, and what is missing in it may be in PD.
+ * Returns the sets of rules that are checked together. Unless the file replaces all groups, each group is checked
+ * alone: groups may override each other, and PD may already have the rules that a group lacks.
  */
 function scopesOf({ shape, rules, groups }: RuleFile): Scope[] {
   const known: Groups = new Map(groups.map(({ group }): [string, RuleGroup] => [group.id, group]));
@@ -70,7 +73,7 @@ function checkRanges(file: RuleFile, scope: Scope): Finding[] {
   return withoutEffect(list.value, written, file);
 }
 
-/** Of rules with one name the last, as PD keeps it. */
+/** Returns the last rule of each name, which is the rule that PD keeps. */
 function last(rules: readonly WrittenRule[]): readonly WrittenRule[] {
   return [
     ...new Map(rules.map((written) => [`${written.rule.groupId}\n${written.rule.id}`, written])).values(),
@@ -102,7 +105,7 @@ function refusal(error: RuleError, { rules, groups }: Scope): Finding[] {
   }
 }
 
-/** Rules that their own group overrides everywhere. That one group overrides another is what TiDB's policies do. */
+/** Reports rules that another rule of their group overrides everywhere. Overrides between groups are normal for policies. */
 function withoutEffect(list: RuleList, rules: readonly WrittenRule[], { shape }: RuleFile): Finding[] {
   if (shape === 'groups') return [];
   const applied = new Set(list.flatMap((range) => range.applied));
@@ -122,7 +125,7 @@ function withoutEffect(list: RuleList, rules: readonly WrittenRule[], { shape }:
   });
 }
 
-/** The range as a reader can find it in the file; long keys are cut. */
+/** Returns the name of a key range for a message. Long keys are truncated. */
 function rangeName(start: string, end: string): Message {
   if (start === '' && end === '') return message(messages.wholeRange);
   const short = (key: string) => (key.length > 20 ? `${key.slice(0, 20)}…` : key);

@@ -1,4 +1,4 @@
-/** Objects of PD's JSON against their fields: keys that nobody reads, values that Go's decoder refuses. */
+/** Validates the objects of PD's JSON against their fields: unknown keys, and values that Go's decoder rejects. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -52,7 +52,7 @@ const found = {
   other: tr('this'),
 };
 
-/** Keys that PD does not know and values of another type, in an object and the lists of texts in it. */
+/** Reports unknown keys and values of the wrong type in an object, including its lists of strings. */
 export function checkFields(map: MapNode, where: Where): Finding[] {
   const fields = fieldsOf[where];
   return map.pairs.flatMap((pair) => {
@@ -73,7 +73,7 @@ function unknownKey(key: ScalarNode, where: Where): Finding {
   });
 }
 
-/** `null` leaves every field as it is. */
+/** Returns whether a value has a field's type. `null` is valid for every field. */
 function fits(node: YamlNode, type: FieldType): boolean {
   const scalar = asScalar(node);
   if (isNull(scalar)) return true;
@@ -115,18 +115,18 @@ function foundIn(value: YamlNode): Template {
   return value.kind === 'scalar' && value.style === 'double' ? found.text : found.other;
 }
 
-/** A scalar whole, of a list or an object the bracket. */
+/** Returns the token to underline: a whole scalar, or the opening bracket of a list or an object. */
 export function headOf(node: YamlNode): Place {
   return node.kind === 'scalar' ? node : { block: node.block, from: node.from, to: node.from + 1 };
 }
 
-/** The text of a field; undefined where it is not there or of another type. */
+/** Returns a string field, or undefined if it is missing or has another type. */
 export function textOf(map: MapNode, name: string): ScalarNode | undefined {
   const scalar = asScalar(field(map, name)?.value);
   return scalar?.style === 'double' ? scalar : undefined;
 }
 
-/** A whole number, and where it stands. */
+/** Returns an integer field with its place, or undefined if it is missing or has another type. */
 export function integerOf(
   map: MapNode,
   name: string,
@@ -145,7 +145,7 @@ export function textsOf(map: MapNode, name: string): readonly ScalarNode[] {
   return items.map(asScalar).filter((item): item is ScalarNode => item?.style === 'double');
 }
 
-/** The objects of a list; what is no object is told by `checkFields`. */
+/** Returns the objects of a list. `checkFields` reports the other items. */
 export function mapsOf(node: YamlNode | undefined): readonly MapNode[] {
   return (asSequence(node)?.items ?? []).map(asMap).filter((item) => item !== undefined);
 }

@@ -1,4 +1,4 @@
-/** Whether a JSON text holds placement rules, by what it contains. */
+/** Detects from its content whether a JSON text holds placement rules. */
 
 import { nearest } from '../../../../base/findings/nearest';
 import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
@@ -8,10 +8,10 @@ import type { RuleFileShape } from '../../../cluster/placement';
 import { textOf } from './decode';
 import { field, ruleFields } from './fields';
 
-/** Words that few others use; `group_id`, `id`, `role` and `count` are everybody’s. */
+/** The keys that are rare in other JSON, unlike `group_id`, `id`, `role` and `count`. */
 const distinctive = ['label_constraints', 'location_labels', 'is_witness', 'isolation_level', 'start_key'];
 
-/** What the root is, if it is anything of ours. A list decides by the half of its items. */
+/** Returns the shape of a rule file, or undefined for other JSON. At least half of a list's items must match. */
 export function detectRules(root: YamlNode | undefined): RuleFileShape | undefined {
   const map = asMap(root);
   if (map !== undefined) {
@@ -28,7 +28,7 @@ export function detectRules(root: YamlNode | undefined): RuleFileShape | undefin
   return maps.length === items.length && maps.every(isGroup) ? 'groups' : undefined;
 }
 
-/** Mostly keys of a rule, with a word that few others use, or with all those that a rule cannot do without. */
+/** Returns whether an object has mostly a rule's keys, including a distinctive key or all the essential keys. */
 function isRule(map: MapNode): boolean {
   const known = map.pairs.filter(({ key }) => Object.hasOwn(ruleFields, key.text.toLowerCase())).length;
   if (known < 3 || (map.pairs.length - known) * 2 > known) return false;
@@ -46,7 +46,7 @@ function isBundle(map: MapNode): boolean {
   return named || rules.items.some((item) => asMap(item)?.pairs.some(({ key }) => key.text === 'role'));
 }
 
-/** Three words that are everybody's: it has them all, and nothing else. */
+/** Returns whether an object has exactly the three keys of a group. The keys are common, so no other key is allowed. */
 function isGroup(map: MapNode): boolean {
   const [index, override] = [field(map, 'index'), field(map, 'override')];
   return (

@@ -1,6 +1,6 @@
 /**
- * What PD's JSON of rules may hold. Keys are found without case, as Go's decoder does.
- * Source: tikv/pd pkg/schedule/placement, Rule, RuleGroup, GroupBundle, LabelConstraint, RuleOp.
+ * Lists the fields of PD's JSON for placement rules. Keys are matched ignoring case, as in Go's decoder. Source:
+ * tikv/pd pkg/schedule/placement, Rule, RuleGroup, GroupBundle, LabelConstraint, RuleOp.
  */
 
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
@@ -24,7 +24,7 @@ export const ruleFields: Fields = {
   isolation_level: 'text',
   version: 'integer',
   create_timestamp: 'integer',
-  // Of a batch of changes alone.
+  // These fields occur only in a batch of changes.
   action: 'text',
   delete_by_id_prefix: 'boolean',
 };
@@ -40,7 +40,7 @@ export const bundleFields: Fields = {
   rules: 'rules',
 };
 
-/** The pair of a key without case; of several the last, as Go's decoder takes it. */
+/** Returns the pair of a key, ignoring case. If the key is repeated, the last wins, as in Go's decoder. */
 export function field(map: MapNode, name: string): Pair | undefined {
   return map.pairs.findLast(({ key }) => key.text.toLowerCase() === name);
 }

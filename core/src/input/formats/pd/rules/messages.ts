@@ -1,4 +1,4 @@
-/** What is said about rules that PD refuses, or takes otherwise than they are meant. */
+/** Holds the messages for rules that PD rejects or that do not have the intended effect. */
 
 import type { Finding, Fix, Severity } from '../../../../base/findings/finding';
 import { type Details, newFinding, replacement } from '../../../../base/findings/finding';
@@ -88,7 +88,7 @@ export function ruleFinding(
   return newFinding(`placement-rules/${code}`, severity, at, template, details);
 }
 
-/** Writes a word in the place of another, in double quotes. */
+/** Returns a fix that replaces a word with another, in double quotes. */
 export function writeWord(at: Place, near: string): Fix {
   return replacement(message(messages.rename, { near }), false, at, JSON.stringify(near));
 }

@@ -1,4 +1,4 @@
-/** A rule as it is written, before anything is known of its values. */
+/** A constraint of a rule as it is written, before its values are validated. */
 import type { MapNode, Place, ScalarNode } from '../../../../base/text/tree/node';
 import { headOf, integerOf, isTrue, mapsOf, textOf, textsOf } from './decode';
 import { field } from './fields';
@@ -8,16 +8,16 @@ export interface RawConstraint {
   readonly key: ScalarNode | undefined;
   readonly op: ScalarNode | undefined;
   readonly values: readonly ScalarNode[];
-  /** `values` is there, with something in it or nothing. */
+  /** The place of `values`, even if the list is empty. Undefined if the key is missing. */
   readonly valuesAt: Place | undefined;
 }
 
 export interface RawRule {
   readonly map: MapNode;
-  /** What to underline where nothing smaller is wrong. */
+  /** The place to underline for the rule as a whole. */
   readonly head: Place;
   readonly groupId: ScalarNode | undefined;
-  /** Of the bundle around it. */
+  /** The group id of the enclosing bundle. */
   readonly bundle: string | undefined;
   readonly id: ScalarNode | undefined;
   readonly index: number;

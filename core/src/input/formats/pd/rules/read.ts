@@ -1,4 +1,7 @@
-/** Reads PD's placement rules: lists of rules, bundles, groups. What is wrong is a finding; what is right is used. */
+/**
+ * Reads PD's placement rules: lists of rules, bundles and groups. Invalid parts become findings, and valid parts are
+ * used.
+ */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
@@ -56,7 +59,7 @@ function itemsOf(root: YamlNode): readonly MapNode[] {
   return map === undefined ? mapsOf(root) : [map];
 }
 
-/** What stands in the list and is no object. */
+/** Reports the items of the list that are not objects. */
 function strangers(root: YamlNode): Finding[] {
   const items = asSequence(root)?.items ?? [];
   return items
@@ -69,7 +72,7 @@ interface Part {
   readonly groups: readonly WrittenGroup[];
   readonly findings: readonly Finding[];
   readonly words: readonly LabelWord[];
-  /** Every rule could be read. */
+  /** True if every rule could be read. */
   readonly isComplete: boolean;
 }
 
@@ -178,7 +181,7 @@ function bareKey(name: string, key: Key, at: ScalarNode | undefined): PlacedWord
   return at === undefined || key === '' || 'bytes' in decodeKey(key) ? [] : [{ text: name, at }];
 }
 
-/** The findings of keys that are not encoded, where the cluster wants them so, or is not known. */
+/** Returns the findings for range keys that are not encoded. They apply if the cluster needs encoded keys or is unknown. */
 export function bareKeyFindings({ rules }: RuleFile): Finding[] {
   return rules.flatMap(({ bareKeys = [] }) =>
     bareKeys.map(({ text, at }) =>

@@ -1,4 +1,4 @@
-/** `catalogue`: the machines from which `design` chooses. */
+/** Defines the keys of `catalogue`, the machines from which `design` chooses. */
 
 import { sizedRoles } from '../../../../base/facts/hardware';
 import { tr } from '../../../../base/messages/message';

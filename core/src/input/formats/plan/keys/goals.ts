@@ -1,4 +1,4 @@
-/** `version`, `profile` and `formulas`; `observed` and `objectives`. */
+/** Defines the keys `version`, `profile`, `formulas`, `observed`, `objectives` and `backups` of a plan. */
 
 import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
@@ -16,7 +16,7 @@ export const version: readonly KeySpec[] = [
   },
 ];
 
-/** Measured together: the load, and what it does to the CPUs. */
+/** The keys for a load and for the CPU, disk and network use that was measured under that load. */
 const measuredCpu: readonly KeySpec[] = [
   {
     path: 'observed.qps',
@@ -56,7 +56,7 @@ const measuredCpu: readonly KeySpec[] = [
   },
 ];
 
-/** What was measured. */
+/** The keys for measurements of the running cluster. */
 export const observed: readonly KeySpec[] = [
   {
     path: 'observed',
@@ -93,10 +93,10 @@ export const observed: readonly KeySpec[] = [
   })),
 ];
 
-/** Names of levels that `objectives.survive` takes. */
+/** Matches the names of levels that `objectives.survive` accepts. */
 export const levelPattern = /^[A-Za-z0-9][-A-Za-z0-9_./]*$/;
 
-/** What must be kept to. */
+/** The keys for the objectives that the cluster must meet. */
 export const objectives: readonly KeySpec[] = [
   {
     path: 'objectives',
@@ -150,7 +150,7 @@ export const objectives: readonly KeySpec[] = [
   },
 ];
 
-/** How it is computed. */
+/** The keys that choose how sizes are computed. */
 export const methods: readonly KeySpec[] = [
   {
     path: 'profile',
@@ -176,7 +176,7 @@ export const methods: readonly KeySpec[] = [
   },
 ];
 
-/** What BR keeps. */
+/** The keys for the backups that BR keeps. */
 export const backups: readonly KeySpec[] = [
   {
     path: 'backups',

@@ -2,7 +2,7 @@ import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
 import { byteRate, size } from './types';
 
-/** The hardware of one machine, below `hardware.*` and `hosts.*`. */
+/** Returns the keys for the hardware of one machine, below `hardware.*` or `hosts.*`. */
 export function machine(path: string): KeySpec[] {
   return [
     {

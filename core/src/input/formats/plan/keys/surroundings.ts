@@ -1,4 +1,4 @@
-/** Machines, network, failures, prices: what the cluster stands on. */
+/** Defines the keys of a plan for machines, network, failures, prices and schedules. */
 
 import { sizedRoles } from '../../../../base/facts/hardware';
 import { tr } from '../../../../base/messages/message';

@@ -1,4 +1,4 @@
-/** The types of values that plans have in common. */
+/** Defines the value types that many keys of a plan share. */
 import type { DimensionName } from '../../../../base/units/dimension';
 import type { QuantityType } from '../../schema/key-spec';
 

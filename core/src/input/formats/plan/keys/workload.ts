@@ -1,4 +1,4 @@
-/** `workload`: what the cluster has to hold and to answer. */
+/** Defines the keys of `workload`: the data that the cluster holds and the queries that it serves. */
 
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';

@@ -1,4 +1,4 @@
-/** The keys of a typed map: all known, all of their type. */
+/** Checks that the keys of a typed map are known and that their values have the right types. */
 
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding, Fix } from '../../../../base/findings/finding';
@@ -17,7 +17,7 @@ import { checkValue, problem, wrong } from './value';
 
 const indexOf = remembered((fields: readonly Field[]) => new Map(fields.map((field) => [field.name, field])));
 
-/** `where` is how messages call the map: `tikv_servers`, `global`. */
+/** Returns the findings for a map. `where` is the map's name in messages, such as `tikv_servers` or `global`. */
 export function checkFields(map: MapNode, fields: readonly Field[], where: string): Finding[] {
   const index = indexOf(fields);
   const findings: Finding[] = [];
@@ -29,7 +29,7 @@ export function checkFields(map: MapNode, fields: readonly Field[], where: strin
   return findings;
 }
 
-/** Nothing and null stand for the default. */
+/** Checks the value of one field. A missing or null value means the default. */
 function checkField(pair: Pair, field: Field): Finding[] {
   const value = resolve(pair.value);
   if (value === undefined || (value.kind === 'scalar' && isNull(value))) return [];
@@ -76,13 +76,13 @@ function unknown(pair: Pair, map: MapNode, index: ReadonlyMap<string, Field>, wh
   return problem('tiup/unknown-field', pair.key, unknownField.nearest, { key, where, nearest: near }, fix);
 }
 
-/** The field that an unknown key most likely stands for. */
+/** Returns the field that an unknown key most likely means. */
 function meant(key: string, index: ReadonlyMap<string, Field>): string | undefined {
   const synonym = synonyms.get(key.toLowerCase());
   return synonym !== undefined && index.has(synonym) ? synonym : nearest(key, index.keys());
 }
 
-/** Renames a key to the one that was meant; not where that one is there already. */
+/** Returns a fix that renames a key, unless the map already has the new name. */
 export function rename(pair: Pair, map: MapNode, name: string): Fix[] {
   if (find(map, name) !== undefined) return [];
 
@@ -90,7 +90,7 @@ export function rename(pair: Pair, map: MapNode, name: string): Fix[] {
   return [replacement(message(fixes.rename, { name }), safe, pair.key, name)];
 }
 
-/** Takes a pair out, where that can be done without touching anything else. */
+/** Returns a fix that removes a pair, if that is possible without changing anything else. */
 export function removal(pair: Pair, map: MapNode, safe: boolean): Fix[] {
   const edits = removeBranch(map, pair);
   if (edits.length === 0) return [];
