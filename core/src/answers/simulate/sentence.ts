@@ -1,4 +1,7 @@
-/** The sentences around the verdict: what fails, and what becomes of leaders, TiFlash and the repair. Times count from the first event. */
+/**
+ * Builds the sentences around the verdict: what fails, and the effects on leaders, TiFlash and the repair. Times
+ * count from the first event.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -50,7 +53,7 @@ const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
   ),
 };
 
-/** Names what fails, and whether it fails at once or in turn. Returns an empty text where nothing goes silent. */
+/** Returns a sentence on what fails, at once or in turn. Returns an empty text if no node stops answering. */
 export function failureMessage(ending: Ending): Wording {
   const { failures } = ending;
   const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
@@ -67,7 +70,10 @@ export function failureMessage(ending: Ending): Wording {
   return message(subjects.length === 1 ? messages.fails : messages.inTurn, { failure: listOf(subjects) });
 }
 
-/** Returns the sentences that follow the verdict. Where the amount of data is unknown, `roomUpTo` is the fill up to which all copies find room. */
+/**
+ * Returns the sentences that follow the verdict. If the amount of data is unknown, `roomUpTo` is the highest disk
+ * fill at which all copies find room.
+ */
 export function lossMessages(ending: Ending, roomUpTo: number | undefined): Message[] {
   return [
     ...leaderMessages(ending),
@@ -87,7 +93,7 @@ function leaderMessages(ending: Ending): Message[] {
   return [message(messages.leads, { share, max: printDuration(rto.max) })];
 }
 
-/** One sentence for each way in which failures hit PD while it keeps its majority. */
+/** Returns one sentence for each way in which failures affect PD while it keeps its majority. */
 function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');

@@ -1,4 +1,4 @@
-/** A failure or a scenario, played from beginning to end. */
+/** Simulates a failure or a scenario from beginning to end. */
 
 import { type Language, message, tr } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -30,12 +30,12 @@ const messages = {
   ),
 } as const;
 
-/** The shares of the time that pass until the Regions are laid out, and until the play is over: measured on 1,000 stores. */
+/** The fractions of the run time after the layout of the Regions and after the simulation, measured on 1,000 stores. */
 const doneAfter = { layout: 0.2, play: 0.85 };
 
 /**
- * Simulates one failure in steps of some milliseconds, most of which yield the share that is done. An unknown domain is
- * returned as a problem. `most` limits the Regions that are simulated one by one.
+ * Simulates one failure, yielding every few milliseconds, usually with the fraction that is done. An unknown domain
+ * is returned as a problem. `most` limits the number of Regions that are simulated individually.
  */
 export function* simulating(
   cluster: Description,
@@ -46,7 +46,7 @@ export function* simulating(
   return script.ok ? yield* simulatingScript(script.result, request.language, most) : script;
 }
 
-/** The same for any script, such as that of a scenario. Where zones are guessed from the subnets, it is played with and without them. */
+/** Simulates any script, such as a scenario's. If zones are guessed from subnets, it runs with and without the guess. */
 export function* simulatingScript(
   script: Script,
   language: Language,
@@ -55,7 +55,7 @@ export function* simulatingScript(
   return yield* simulatingAsKnown(script, language, most, likelyScript(script));
 }
 
-/** Simulates a script with the locations that the files state. The script `guessed`, if there is one, gives the figures. */
+/** Simulates a script with the locations that the files state. If the script `guessed` is given, it provides the figures. */
 export function* simulatingAsKnown(
   script: Script,
   language: Language,
@@ -92,7 +92,7 @@ export function* simulatingAsKnown(
   return { ok: true, result: finished(resultOf(ending.result, tried)) };
 }
 
-/** Lays the Regions out and plays the script up to `untilMs` at most. */
+/** Lays out the Regions and runs the script, at most until `untilMs`. */
 export function* runningScript(
   script: Script,
   untilMs: number,

@@ -1,4 +1,4 @@
-/** What a simulation with writes assumes. */
+/** Lists the assumptions of a simulation with writes. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
@@ -32,7 +32,7 @@ const messages = {
   ),
 };
 
-/** Only those that bear on what was simulated. */
+/** Returns only the assumptions that are relevant to what was simulated. */
 export function writeAssumptions({ stage, script }: Ending): Message[] {
   if (stage.writing === undefined) return [];
   const { costs, record, pieces, disks, absences, writing } = stage.writing.writes;

@@ -1,4 +1,4 @@
-/** What came of the writes: the keys of the result, and its sentences. */
+/** Builds the result keys and the sentences for the simulated writes. */
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -69,7 +69,7 @@ const headlines = {
   held: tr('The space is not free yet after {time}'),
 };
 
-/** Undefined where nothing is written. */
+/** Returns the result of the writes, or undefined if the script has no writes. */
 export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined {
   const { stage, cluster } = ending;
   if (stage.writing === undefined) return undefined;
@@ -80,7 +80,7 @@ export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined
     const least = Math.min(...times.flatMap((ms) => (ms === undefined || Number.isNaN(ms) ? [] : ms)));
     return Number.isFinite(least) ? Math.round(least) : null;
   };
-  // The ledger marks a store that was low on space before with an infinite time.
+  // The ledger marks a store that was low on space from the start with an infinite time.
   const lowMs = tikv
     .map(({ place }) => stage.ledger.fullAtMs[place])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
@@ -106,7 +106,7 @@ export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined
   };
 }
 
-/** What the writes add to the store at `place`. */
+/** Returns the fields that the writes add to the result of the store at the index `place`. */
 export function storeWrites(
   { stage }: Ending,
   place: number,
@@ -116,7 +116,7 @@ export function storeWrites(
   return { ...(refusesAtMs !== undefined && { refusesAtMs }), ...(catchUp && { catchUp }) };
 }
 
-/** Bytes of one copy on a disk that wait for garbage collection or compaction. */
+/** Returns the bytes on all disks that wait for garbage collection or compaction. */
 function heldBytes({ stage }: Ending): number {
   const { pieces } = stage.writing?.writes ?? {};
   const held =
@@ -165,7 +165,7 @@ export function writeMessages(
   ];
 }
 
-/** Writes that an outage refuses are judged with the outage. A trace of refused writes is no failure. */
+/** Returns true if a disk fills or over 1 % of the writes are refused. Writes refused by an outage are judged with it. */
 export function losesWrites({
   limit,
   fullMs,
@@ -177,7 +177,7 @@ export function losesWrites({
   );
 }
 
-/** The worst that is true of the writes, the fullest wording first. Undefined where there is nothing to say of them. */
+/** Returns the worst finding about the writes, longest wording first. Undefined if there is nothing to report. */
 export function writesHeadline(
   ending: Ending,
   { writes, series = [] }: Partial<Unrendered<WrittenResult>>,
@@ -212,10 +212,10 @@ export function writesHeadline(
   return offeredBytes > 0 && limit === null ? (growth ?? answer('ok', message(headlines.all))) : undefined;
 }
 
-/** Old versions that take this share of all disks are a cause of their lack of space. */
+/** The fraction of all disk space from which old versions count as a cause of low space. */
 const notableShare = 0.1;
 
-/** Returns what the first screen must say beside the figures of the writes. */
+/** Returns the notes that the summary must show beside the figures of the writes. */
 function writeNotes(ending: Ending): Message[] {
   const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
   return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];

@@ -1,4 +1,4 @@
-/** What Compute Nodes must fetch from S3 after some of them are lost or added. */
+/** Computes what Compute Nodes must fetch from S3 after some of them are lost or added. */
 
 import { sum } from '../../../base/collections/sum';
 import type { Interval } from '../../../base/units/quantity';
@@ -11,19 +11,20 @@ import { add, byEnd } from '../../../model/sizing/intervals';
 import type { BucketOutage } from '../../../simulator/simulation/faults';
 import type { Ending } from '../ending';
 
-/** One moment at which Regions go to Compute Nodes that have not cached them. */
+/** A moment at which Regions are reassigned to Compute Nodes that have not cached them. */
 export interface Handover {
   readonly atMs: number;
-  /** Of all Regions. */
+  /** The fraction of all Regions that is reassigned. */
   readonly share: number;
   readonly takers: readonly Node[];
-  /** The lost nodes are back with their caches, so nobody needs the rest. */
+  /** The time at which the lost nodes are back with their caches, so that the rest need not be fetched. */
   readonly overMs: number;
 }
 
 /**
- * Returns the handovers to nodes that have a cache. TiDB assigns Regions by a rendezvous hash: those of a lost node go
- * evenly to the others, and a new node takes an even part from each. A node that restarts or returns keeps its cache.
+ * Returns the handovers to nodes that have a cache. TiDB assigns Regions by a rendezvous hash: a lost node's Regions
+ * are spread evenly over the other nodes, and a new node takes an even part from each. A node that restarts or
+ * returns keeps its cache.
  */
 export function handoversOf({ stage: { periods, faults }, script: { start } }: Ending): Handover[] {
   const restarts = faults.all.filter(({ isPlanned }) => isPlanned);
@@ -41,7 +42,7 @@ export function handoversOf({ stage: { periods, faults }, script: { start } }: E
       members,
       nodes: running(members).filter((node) => serving.includes(node) || isRestarting(node, tMs)),
     }))
-    // While no node is left, the Regions wait for the first one that comes.
+    // While no node is left, the Regions wait for the first node that appears.
     .filter(({ nodes }) => nodes.length > 0);
   const first = { members: start.nodes, nodes: running(start.nodes) };
   return moments.flatMap(({ tMs, nodes }, at): Handover[] => {
@@ -63,7 +64,7 @@ function cachesOf(nodes: readonly Node[]): number {
   return sum(nodes.map(({ cacheBytes = 0 }) => cacheBytes));
 }
 
-/** Returns the bytes of all handovers, and the end of the last in ms from the first event. Both are null without the hot data. */
+/** Returns the bytes of all handovers and their end in ms from the first event. Both are null if the hot data is unknown. */
 export function coldCaches(
   { script: { start }, stage }: Ending,
   handovers: readonly Handover[],
@@ -87,7 +88,7 @@ export function coldCaches(
   return { coldBytes: byEnd((end) => all[end]), warmMs: Number.isFinite(warmMs.high) ? warmMs : null };
 }
 
-/** Returns when a fetch ends. It stands still while S3 is away. */
+/** Returns the time at which a fetch ends. A fetch pauses during an S3 outage. */
 function fetchedMs(fromMs: number, takesMs: number, outages: readonly BucketOutage[]): number {
   return outages.reduce(
     (endMs, { fromMs: awayMs, toMs = Number.POSITIVE_INFINITY }) =>

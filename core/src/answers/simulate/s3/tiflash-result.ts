@@ -1,4 +1,4 @@
-/** The key `tiflash` of a simulation, with its sentences and assumptions. */
+/** Builds the key `tiflash` of a simulation's result, with its sentences and assumptions. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -49,7 +49,7 @@ export interface OnS3 {
   readonly assumptions: readonly Message[];
 }
 
-/** Returns undefined for a cluster without TiFlash on S3. */
+/** Returns the result for TiFlash on S3, or undefined for a cluster without it. */
 export function onS3(ending: Ending, client: ClientResult): OnS3 | undefined {
   const { script, stage } = ending;
   if (!hasBucket(script.cluster.nodes)) return undefined;
@@ -97,7 +97,7 @@ function cacheMessage(coldBytes: Interval | null, warmMs: Interval | null): Mess
     : message(messages.warm, { ...bytesOf(coldBytes), time: printTimes(warmMs) });
 }
 
-/** Returns when the last of several causes is over. An undefined one does not occur, and a null one never ends. */
+/** Returns the time at which the last of several causes ends. An undefined cause does not occur; a null cause never ends. */
 function latest(causes: readonly (Interval | null | undefined)[]): Interval | null {
   const ends = causes.filter((cause) => cause !== undefined && cause !== null);
   if (ends.length === 0 || causes.includes(null)) return null;
