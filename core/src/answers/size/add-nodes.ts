@@ -1,4 +1,4 @@
-/** The edits that add ordered nodes to a topology and its plan. */
+/** Builds the edits that add ordered nodes to a topology and its plan. */
 
 import { groupBy } from '../../base/collections/maps';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
@@ -16,8 +16,9 @@ import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from '.
 import { rescaleObserved } from './observed';
 
 /**
- * Edits of several files: `edit.at.block.path` says of which. Undefined where the files cannot take the nodes, such as
- * TiUP's own `meta.yaml`, or a manifest without Pods of the component. `usedAddresses` are those of other clusters.
+ * Returns edits to several files; `edit.at.block.path` names the file of each. Returns undefined if the files cannot
+ * take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component. `usedAddresses` are the
+ * addresses of other clusters.
  */
 export function addNodes(
   description: Description,
@@ -26,7 +27,7 @@ export function addNodes(
 ): Edit[] | undefined {
   const { cluster, plan } = description.demand.subject;
   if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
-  // The order is for the running cluster. Stores that the file has and PD has not may be that order already.
+  // The order is for the running cluster. Stores that are in the file but not in PD may already fulfil it.
   const waiting = [...(cluster.running?.absent ?? [])].filter((store) => !isTombstone(cluster, store));
   if (waiting.some(({ role }) => orders.some(({ component }) => roleOf(component) === role)))
     return undefined;
@@ -40,7 +41,7 @@ export function addNodes(
   return [...parts.flat(), ...rescaleObserved(description, models, 1)];
 }
 
-/** One list of edits for each thing to change. An empty list means that it cannot be changed. */
+/** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */
 type Parts = (readonly Edit[])[];
 
 function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
@@ -48,7 +49,7 @@ function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
   const sections = [
     ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
   ];
-  // A new section goes behind the items that the last one gets.
+  // New sections come last, so that they are inserted after the items that are appended to the last section.
   sections.sort(([a], [b]) => Number(find(top, a) === undefined) - Number(find(top, b) === undefined));
   return sections.map(([section, own]) => {
     const list = find(top, section)?.value;
@@ -93,7 +94,7 @@ function replacer(address: string, { like, labels, name }: NewProcess): Replace 
   };
 }
 
-/** Only the plan knows the hardware of a single machine, and the zone of a machine without a store. */
+/** Returns the edits to the plan's `hosts`, which alone holds a machine's hardware and a storeless machine's zone. */
 function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): Parts {
   const pair = find(root, 'hosts');
   const hosts = asMap(pair?.value);
@@ -119,7 +120,7 @@ function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): P
   return [appendYaml(root, [root.flow ? [inFlow] : ['hosts:', ...lines.map((line) => `  ${line}`)]])];
 }
 
-/** A Pod joins the set that has Pods with its labels, by preference that of its model. */
+/** Returns the edits that raise `replicas`. A new Pod joins a set with matching labels, preferably its model's set. */
 function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
   const sets = groupBy(machines, ({ component, processes: [first] }) => {
     const matches = ({ labels }: Instance) =>
@@ -132,7 +133,7 @@ function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
   return [...sets].map(([set, own]) => (set === undefined ? [] : morePods(cluster, set, own.length)));
 }
 
-/** Sets `replicas` of a set of Pods. `more` may be negative. */
+/** Returns the edits that change `replicas` of a set of Pods by `more`, which may be negative. */
 export function morePods({ kind }: Cluster, set: PodSet, more: number): readonly Edit[] {
   return setPath(kind === 'operator-v2' ? set.spec : set.pods, ['replicas'], set.instances.length + more);
 }

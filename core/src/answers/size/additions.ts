@@ -1,4 +1,4 @@
-/** The machines to add, and by when. */
+/** Schedules the machines to add, month by month. */
 
 import { fewest } from '../../base/collections/fewest';
 import { message, tr } from '../../base/messages/message';
@@ -17,7 +17,7 @@ const messages = {
   later: tr('Before month {month}{date}: {more} {component}, {count} in all'),
 };
 
-/** Nobody orders every month: an addition lasts for at least so many. */
+/** The minimum number of months that an addition must last, because nobody orders every month. */
 const monthsApart = 3;
 
 /** Returns the additions, the earliest first. */
@@ -46,7 +46,7 @@ export function additionsOf(
   return additions.sort((a, b) => a.month - b.month);
 }
 
-/** Returns the first addition of an order, if it has one. It asks `countIn` for a few months only, since each is a search. */
+/** Returns the first addition of an order, if any. It calls `countIn` for only a few months, since each call is a search. */
 export function firstAdditions(
   { component, present, short }: Order,
   countIn: (month: number) => number,
@@ -54,7 +54,7 @@ export function firstAdditions(
   today: string | undefined,
 ): Step[] {
   if (short === null) return [];
-  // No month long before the shortage is searched.
+  // Months long before the shortage are rejected without a search.
   const month =
     fewest((tried) => tried >= short.month - 1 && countIn(tried) > present, short.month, horizon) ?? horizon;
   const count = Math.max(countIn(month), countIn(Math.min(horizon, month + monthsApart - 1)));

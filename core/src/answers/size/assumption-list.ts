@@ -1,4 +1,4 @@
-/** What was assumed for one cluster. */
+/** Lists the assumptions of `size` for one cluster. */
 
 import { sum } from '../../base/collections/sum';
 import { queryFactors } from '../../base/facts/query-costs';
@@ -17,7 +17,7 @@ import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '..
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { unpricedMachines } from './machines';
 
-/** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
+/** The largest number of Regions with published experience. TiDB's documentation mentions tens of millions. */
 const regionsPublished = 5e7;
 
 const shownDown = tr(
@@ -110,7 +110,10 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   return messages;
 }
 
-/** Notes on the model of CPU and latency, and on its corrections by measurements. `sheet` has the physical profile. */
+/**
+ * Returns notes on the model of CPU and latency, and on its corrections by measurements. `sheet` has the physical
+ * profile.
+ */
 function computeNotes(subject: Subject, sheet: Sheet): Message[] {
   const { plan, workload } = subject;
   if (plan === undefined) return [];

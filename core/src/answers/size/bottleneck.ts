@@ -1,4 +1,4 @@
-/** What reaches its limit first, in words. */
+/** Describes the resource that reaches its limit first. */
 
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -17,7 +17,7 @@ const messages = {
   beforeFailure: tr('With all nodes up, {scope} uses {use} of its {resource}.'),
 };
 
-/** The figure that `--explain` derives. */
+/** The figure that `--explain` derives for each component and resource. */
 const figures: Readonly<Record<string, string>> = {
   'tikv disk-space': 'tikv.diskUse',
   'tikv cpu': 'tikv.cpuUse',
@@ -31,7 +31,10 @@ const figures: Readonly<Record<string, string>> = {
   'tiflash disk-space': 'tiflash.disk',
 };
 
-/** A limit has one date. Where a failure brings it forward, the sentence gives that of the order, and `month` that with all nodes up. */
+/**
+ * Returns the resource that is closest to its limit. If a failure makes the limit come earlier, the sentence has the
+ * date of the order, and `month` has the date with all nodes up.
+ */
 export function bottleneckOf(
   [first]: readonly Use[],
   orders: readonly Order[],

@@ -1,4 +1,4 @@
-/** How many nodes of each component a demand needs, by month and end of the ranges. */
+/** Counts the nodes of each component that a demand needs, for any month and either end of the uncertainty ranges. */
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -16,14 +16,14 @@ import { lazily } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { type Search, type Smallest, searchesOf } from './search';
 
-/** Months. */
+/** The default number of months to look ahead. */
 export const usualHorizon = 12;
 
 const searchesFor = remembered((cluster: Description) =>
   searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),
 );
 
-/** The counts of one component. Each is searched for when it is first asked for. */
+/** The node counts of one component. Each count is searched for on first use. */
 export interface Counter {
   readonly component: Component;
   readonly search: Search;
@@ -32,7 +32,7 @@ export interface Counter {
   readonly range: (month: number) => Interval;
 }
 
-/** A counter for each component but PD. Lenses, rules and answers share what it has found for the cluster's own demand. */
+/** Returns a counter for each component except PD. For the cluster's own demand the counters are cached and shared. */
 export function countersOf(cluster: Description, demand: Demand): readonly Counter[] {
   return demand === cluster.demand ? ownCounters(cluster) : newCounters(cluster, demand);
 }
@@ -57,7 +57,10 @@ function newCounters(cluster: Description, demand: Demand): Counter[] {
     .sort((a, b) => order.indexOf(a.component) - order.indexOf(b.component));
 }
 
-/** The counts at the horizon, as inputs of the formulas. Those for disk space alone and for the rest explain the total. */
+/**
+ * Returns the counts at the horizon as inputs of the formulas. Separate counts for disk space and load explain the
+ * total.
+ */
 export function countedInputs(
   cluster: Description,
   demand: Demand,
@@ -83,7 +86,7 @@ export function countedInputs(
     const [disk = 0, load = 0] = [forDisk, forLoad].map((some) =>
       some[at]?.count({ month: horizon, end: 'mid' }),
     );
-    // Disks may lack in one tier and cores in another. The larger count then stands for both.
+    // One tier may lack disks and another cores, so the total can exceed both counts. It replaces the larger count.
     const smaller = Math.min(disk, load, total.mid);
     const other = { ...exactly(smaller), low: Math.min(smaller, total.low) };
     const [ofDisk, ofLoad] = disk >= load ? [total, other] : [other, total];

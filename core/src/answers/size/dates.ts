@@ -1,8 +1,8 @@
-/** Months from now as months of the calendar. */
+/** Converts a number of months from now into a calendar month. */
 import { localized, type Message, message, tr, type Wording } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 
-/** `2027-03` for three months after `2026-12-25`. Null without a day or a month, and after the year 9999. */
+/** Returns `2027-03` for three months after `2026-12-25`. Null if an argument is missing or the year exceeds 9999. */
 export function dateAfter(today: string | undefined, months: number | null): string | null {
   const day = /^(\d{4})-(\d\d)/.exec(today ?? '');
   if (day === null || months === null) return null;
@@ -11,7 +11,7 @@ export function dateAfter(today: string | undefined, months: number | null): str
   return year > 9999 ? null : `${year}-${String((all % 12) + 1).padStart(2, '0')}`;
 }
 
-/** The date in brackets, to follow a number of months in a sentence. */
+/** Returns the date in brackets, to follow a number of months in a sentence. */
 export function dateRemark(date: string | null): Wording {
   return date === null ? '' : localized((language) => punctuation(language).remark(date));
 }
@@ -23,7 +23,7 @@ const messages = {
   dated: tr('{name} {year}'),
 };
 
-/** `November 2027`, or `month 11` without a date. */
+/** Returns a month's name, such as `November 2027`, or `month 11` without a date. */
 export function monthName({
   month,
   date,

@@ -1,4 +1,4 @@
-/** How a cluster fares in sampled futures. `size` and `design` take their likelihoods from here. */
+/** Judges a cluster in sampled futures. `size` and `design` take their likelihoods from this module. */
 
 import { fewest } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
@@ -15,17 +15,17 @@ import { type Demand, futuresOf } from '../../model/sizing/demand';
 
 export const futureCount = 128;
 
-/** How many futures a design that holds in this share of them may miss. */
+/** Returns the number of futures that a design may miss if it must hold in the fraction `share` of them. */
 export function missesFor(share: number): number {
   return Math.floor(futureCount * (1 - share) + 1e-9);
 }
 
-/** How far the first limit is looked for, unless the horizon is further. */
+/** The number of months within which the first limit is searched for, unless the horizon is longer. */
 const monthsMost = 120;
 
 export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futureCount));
 
-/** What more or larger machines would mend, with all nodes up or after a failure of the plan. The worst comes first. */
+/** Returns the shortfalls that more or larger machines would fix, with all nodes up or after a failure. Worst first. */
 export function shortfallsOf(fleet: Fleet, demand: Demand, month: number): Shortfall[] {
   return beyondLimits(fleet, demand, { month, end: 'mid' }).filter(needsMachines);
 }
@@ -34,7 +34,7 @@ function needsMachines(usage: Usage): boolean {
   return needsNodes(usage) || usage.component === 'pd';
 }
 
-/** Returns a judge for each future. It works only when it is asked, and `holds` stops at the first shortfall. */
+/** Returns a lazy judge for each future in the month `key`. `holds` stops at the first shortfall. */
 const judgesIn = remembered((cluster: Description, key: string) =>
   futuresFor(cluster.demand).map((future) => {
     const [fleet, demand, month] = [placedFleetOf(cluster), onStatedDisks(future), Number(key)];
@@ -47,13 +47,13 @@ function shortIn(cluster: Description, month: number): Shortfall[][] {
   return judgesIn(cluster, `${month}`).map(({ shortfalls }) => shortfalls());
 }
 
-/** Returns whether `holdsOf` reaches this share. It judges no more futures than that takes. */
+/** Returns true if `holdsOf` is at least `share`. It judges only as many futures as necessary. */
 export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
   let wanted = futureCount - missesFor(share);
   return judgesIn(cluster, `${horizon}`).some(({ holds }) => holds() && --wanted <= 0);
 }
 
-/** The share of the futures in which the nodes are enough for `horizon` months. */
+/** Returns the fraction of the futures in which the nodes are enough for `horizon` months. */
 export function holdsOf(cluster: Description, horizon: number): number {
   return judgesIn(cluster, `${horizon}`).filter(({ holds }) => holds()).length / futureCount;
 }
@@ -63,7 +63,7 @@ export function missesOf(cluster: Description, horizon: number, component: Compo
   return shortIn(cluster, horizon).filter((own) => own.some((one) => one.component === component)).length;
 }
 
-/** What is not enough in the other futures, the most frequent first. */
+/** Returns the resources that run short in some futures, the most frequent first. */
 export function shortagesOf(cluster: Description, horizon: number): Design['shortages'] {
   const all = shortIn(cluster, horizon).flatMap((own, future) => own.map((one) => ({ ...one, future })));
   return [...groupBy(all, ({ component, resource }) => `${component} ${resource}`).values()]
@@ -75,7 +75,7 @@ export function shortagesOf(cluster: Description, horizon: number): Design['shor
     .sort((a, b) => b.share - a.share);
 }
 
-/** By the middle figures: the first month in which something is not enough, and what. */
+/** Returns the first month in which a resource runs short by the middle estimates, and that resource. */
 export function runsOutOf(cluster: Description, horizon: number): Design['runsOut'] {
   const inMonth = (month: number) => shortfallsOf(placedFleetOf(cluster), cluster.demand, month);
   const month = fewest((tried) => inMonth(tried).length > 0, horizon, Math.max(horizon, monthsMost));

@@ -1,4 +1,4 @@
-/** The verdict of `size` with its bars and its curve, quickly enough for a slider. */
+/** Computes the verdict of `size` with its bars and its curve, fast enough for a slider. */
 
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -20,13 +20,13 @@ import { monthlyCount, ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { judgeOrders } from './size';
 
-/** The figures that stand below the bars. None of them depends on a count. */
+/** Matches the figures that are shown below the bars. None of them depends on a node count. */
 const ownFigures =
   /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
 
 /**
- * Each part is that of `sizeCluster` for the usual horizon. It leaves out what takes further searches: the ranges of the
- * counts, the counts of the other profile, and what to measure next.
+ * Returns a subset of `sizeCluster` for the usual horizon. It leaves out what needs further searches: the ranges of
+ * the counts, the counts of the other profile, and what to measure next.
  */
 export function glanceAtSize(
   described: Description,

@@ -1,4 +1,4 @@
-/** When the data outgrows the cluster. */
+/** Predicts when the data outgrows the cluster. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -25,7 +25,7 @@ const messages = {
 
 type GrowthRow = Unrendered<GrowthLimit>;
 
-/** One row for each limit that the plan's growth reaches, the nearest first. */
+/** Returns one row for each limit that the plan's growth reaches, the nearest first. */
 export function growthOf(cluster: Description, today: string | undefined): GrowthRow[] {
   const { subject, sheet } = cluster.demand;
   const growth = subject.plan?.workload.growth;
@@ -40,7 +40,7 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
       };
       const month = firstMonth('mid', 'mid');
       if (month === undefined) return [];
-      // The least room and the fastest growth come first.
+      // The earliest month follows from the least room and the fastest growth.
       const earliest = Math.min(month, firstMonth('high', 'low') ?? month);
       const later = earliest < month ? messages.range : messages.month;
       const template = month === 0 ? messages.already : later;
@@ -63,16 +63,16 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
     .sort((a, b) => a.month - b.month);
 }
 
-/** Months that a curve can show, so that its quarters are whole ones. */
+/** The possible lengths of a curve in months. A quarter of each length is a whole number of months. */
 const horizons = [12, 24, 48, 96];
 
-/** Past the nearest limit, where that is near enough. */
+/** Returns a length for the curve that extends past the nearest limit, or the longest length if none does. */
 function horizonOf([nearest]: readonly GrowthRow[]): number {
   const wanted = nearest === undefined ? 48 : nearest.month * 1.2;
   return horizons.find((months) => months >= wanted) ?? 96;
 }
 
-/** The data of the coming months; nothing where the plan does not say how it grows. */
+/** Returns the amount of data in each coming month. Empty if the plan gives no growth. */
 export function forecastOf({ plan }: Subject, sheet: Sheet, limits: readonly GrowthRow[]): ForecastPoint[] {
   const growth = plan?.workload.growth;
   const data = sheet.value('data');
@@ -88,10 +88,10 @@ export function forecastOf({ plan }: Subject, sheet: Sheet, limits: readonly Gro
 
 interface Limit {
   readonly limit: GrowthLimit['limit'];
-  /** Data with which it is reached. */
+  /** The amount of data at which the limit is reached. */
   readonly at: Interval;
   readonly name: Message;
-  /** Of a limit of the disks, their share. The judge then gives its months. */
+  /** For a limit of the disks, the fill as a fraction. The capacity model then computes the month. */
   readonly fill?: number;
 }
 
@@ -107,13 +107,13 @@ function limitsOf(cluster: Description): Limit[] {
     if (at !== undefined) limits.push({ limit, at, name, fill });
   };
   addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));
-  // Where the headroom is PD's own line, one row says it.
+  // If the headroom coincides with PD's low-space line, one row is enough.
   if (Math.abs(usable - lowSpace) > 1e-9)
     addDisks('headroom', usable, message(messages.headroom, { share: printShare(headroom) }));
   const peers = sheet.value('peers_comfortable')?.mid;
   if (peers !== undefined) {
     const bytes = (peers * subject.stores * subject.regionBytes) / subject.replicas;
-    // Half-full Regions are twice as many.
+    // If Regions are only half full, there are twice as many.
     const at = { low: bytes / 2, mid: bytes, high: bytes };
     limits.push({ limit: 'regions', at, name: message(messages.regions, { count: printNumber(peers) }) });
   }

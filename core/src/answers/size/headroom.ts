@@ -1,4 +1,4 @@
-/** The most data and the most QPS that the nodes in service take, with the failure that the plan must survive. */
+/** Finds the most data and the most QPS that the nodes in service can take, given the failure that the plan must survive. */
 
 import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
@@ -14,7 +14,7 @@ import { lazily } from '../../model/sizing/intervals';
 import { withData, withQps } from '../../model/sizing/scaled';
 import type { Subject } from '../../model/sizing/subject';
 
-/** Where the search begins if the plan does not have the quantity. The result does not depend on them. */
+/** The starting values of the search if the plan lacks the quantity. The result does not depend on them. */
 const [anyData, anyQps] = [1e12, 10_000];
 
 /** Returns both limits. Their ranges are sampled only when they are read. */
@@ -23,7 +23,7 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   const { plan, shapes, workload } = subject;
   const knowsDisks = shapes.tikv.count > 0 && !withUnknownDisks(subject).includes('tikv');
   const canScaleData = knowsDisks && (plan !== undefined || workload.knowsData);
-  // A measured use says nothing about other loads unless its own load is known, and is more than nothing.
+  // A measured CPU use can be scaled only if the load at which it was measured is known and above zero.
   const hasMeasuredLoad = Boolean((plan?.observed.qps ?? plan?.workload.qps)?.value.mid);
   const knowsCpu = (role: 'tidb' | 'tikv') =>
     plan?.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
@@ -46,11 +46,11 @@ interface Line {
   readonly crossing: (factor: number) => number;
 }
 
-/** The search ends when two values differ by less than this share. */
+/** The search ends when two values differ by less than this fraction. */
 const precision = 0.002;
 const stepsMost = 8;
 
-/** Each use is nearly proportional to the quantity, so the secant method needs few of the judge's answers. */
+/** Finds the limit by the secant method. Each use is nearly proportional to the quantity, so a few steps are enough. */
 function limitOf(
   cluster: Description,
   today: number | undefined,
@@ -75,7 +75,7 @@ function limitOf(
     }
     const endOf = (end: End) => {
       if (end === 'mid') return most;
-      // The high end of the uses gives the low end of what the cluster takes.
+      // The high end of the uses gives the low end of what the cluster can take.
       const ends = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low');
       const factorOf = (key: string) => useOf(ends.get(key)) / useOf(first.usages.get(key)) || 1;
       return Math.min(...lines.map(({ key, crossing }) => crossing(factorOf(key))));
@@ -106,12 +106,12 @@ function linesThrough(one: Tried, other: Tried): Line[] {
   });
 }
 
-/** No count of nodes lowers PD's use, but it limits the cluster all the same. */
+/** Returns the use that limits the cluster. More nodes do not lower PD's use, but that use is still a limit. */
 function useOf(usage: Shortfall | undefined): number {
   return (usage?.component === 'pd' ? usage.use : usage?.scalable) ?? Number.NaN;
 }
 
-/** The searches for the data and for the QPS both begin with today's demand. */
+/** A cache of the usages, because the searches for the data and for the QPS both begin with today's demand. */
 const usagesByEnd = rememberedPair((_: Description, _demand: Demand) => new Map<End, Tried['usages']>());
 
 function usagesOf(cluster: Description, demand: Demand, end: End): Tried['usages'] {

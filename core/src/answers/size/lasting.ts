@@ -1,4 +1,4 @@
-/** What the futures add to the answer of `size`: how likely the nodes last, and how many are safe. */
+/** Uses the sampled futures to say how likely the nodes are to last, and how many nodes are safe. */
 
 import { cached } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
@@ -24,12 +24,12 @@ const unlikely = {
 
 const unlikelyToday = tr('The nodes are only {share} likely to be enough today');
 
-/** Below this share of the futures, nodes that are enough by the middle figures get a warning. */
+/** If the nodes hold in less than this fraction of the futures, they get a warning even if the middle estimates pass. */
 const doubtfulShare = 0.5;
 
-/** Returns the share of the futures in which the nodes are enough. Null where the load or the stores' disks are unknown. */
+/** Returns the fraction of the futures in which the nodes are enough. Null if the load or the stores' disks are unknown. */
 export function lastsOf(cluster: Description, orders: readonly Order[], horizon: number): number | null {
-  // No future makes up for nodes that are too few to survive a failure.
+  // Nodes that are too few to survive a failure are too few in every future.
   if (orders.some(({ short, because }) => short !== null && because === 'failures')) return 0;
   return isUnknown(cluster, orders) ? null : holdsOf(cluster, horizon);
 }
@@ -43,14 +43,14 @@ function isUnknown({ demand }: Description, orders: readonly Order[]): boolean {
   );
 }
 
-/** Returns whether nodes that are enough by the middle figures fall short in most futures. */
+/** Returns true if nodes that are enough by the middle estimates fall short in most futures. */
 export function isDoubtful(cluster: Description, orders: readonly Order[], horizon: number): boolean {
   return (
     !isUnknown(cluster, orders) && isEnough(orders) === true && !holdsAtLeast(cluster, horizon, doubtfulShare)
   );
 }
 
-/** Adds the condition `lasts` to a verdict. Where nodes are ordered anyway, it holds and no future is judged. */
+/** Adds the condition `lasts` to a verdict. If nodes must be ordered anyway, the condition holds and no future is judged. */
 export function withLasting(
   outcome: Unrendered<AnswerOutcome>,
   cluster: Description,

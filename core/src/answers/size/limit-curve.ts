@@ -1,4 +1,4 @@
-/** The use of the deciding resource over the coming months. The judge of the orders gives every point. */
+/** Computes the use of the deciding resource over the coming months, with the same model that sizes the orders. */
 
 import type { Unrendered } from '../../base/messages/rendered';
 import { judgedUsages, placedUsages } from '../../model/capacity/judge';
@@ -24,14 +24,14 @@ export interface CurveOptions {
   readonly horizon: number;
 
   readonly today?: string | undefined;
-  /** For a curve that is drawn behind others, on their axis. */
+  /** True to add later points, for a curve that is drawn behind other curves on their axis. */
   readonly withSequel?: boolean;
 }
 
-/** A curve has this many equal steps of whole months. */
+/** The number of equal steps in a curve. Each step is a whole number of months. */
 const steps = 12;
 
-/** Null where the first limit rests on a guess. A component whose count a formula of the plan sets has no curve. */
+/** Returns the curve, or null if the first limit rests on a guess. A component whose count a formula sets is skipped. */
 export function limitCurve(
   cluster: Description,
   counters: readonly Counter[],
@@ -41,7 +41,7 @@ export function limitCurve(
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   const counted = counters.filter((counter) => orderOf(counter)?.because !== null);
-  // On shared machines several components lack the same cores, and more of one of them are enough.
+  // On shared machines several components lack the same cores, and adding nodes of one component is enough.
   const short = counted.filter((counter) => orderOf(counter)?.short);
   if (short.length === 0 && hasUnknownDisks(demand)) return null;
   const asked = short.length > 0 ? short : counted;
@@ -100,7 +100,7 @@ function judgedWith(
   };
 }
 
-/** Whole years that reach past the horizon and the limit. The months on both sides of the limit are among them. */
+/** Returns the curve's months: whole years past the horizon and the limit, plus the months on both sides of the limit. */
 function monthsOf({ month }: Deciding, horizon: number): number[] {
   const years = Math.ceil(Math.max(horizon, Math.min(monthsMost, (month ?? 0) * 1.25), 1) / 12);
   const even = Array.from({ length: steps + 1 }, (_, step) => step * years);

@@ -1,4 +1,4 @@
-/** What `size` finds of the nodes that the files list, for the lenses. */
+/** Provides the findings of `size` on the nodes that the files list, for the lenses. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -10,7 +10,7 @@ import { ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
 
-/** What `size` finds of the counts. Without a workload nothing is counted. */
+/** Returns the orders, guesses and uses that `size` finds. All are empty without a workload. */
 export const countsOf = remembered((described: Description) => {
   const { demand } = described;
   if (!hasWorkload(demand.subject)) return { problem: undefined, orders: [], guesses: [], uses: [] };
@@ -24,7 +24,7 @@ export const countsOf = remembered((described: Description) => {
   };
 });
 
-/** Returns a sentence where every store has a copy of every Region, so that PD has nowhere to rebuild one. */
+/** Returns a sentence if every store has a copy of every Region, so that PD has nowhere to rebuild a copy. */
 export function noSpareStore({ demand: { subject } }: Description): Message | undefined {
   const { stores: count, replicas } = subject;
   return count > 1 && count <= replicas

@@ -1,4 +1,4 @@
-/** The machines under the nodes that are listed or needed: shared ones count once, and cost what they run. */
+/** Totals and prices the machines of the listed or needed nodes. A shared machine counts once. */
 
 import { groupBy } from '../../base/collections/maps';
 import { rememberedPair } from '../../base/collections/remembered';
@@ -14,13 +14,13 @@ import { value } from '../../model/sizing/given';
 import type { Subject } from '../../model/sizing/subject';
 import type { Order } from './order';
 
-/** Machines that are alike. */
+/** A group of equal machines. */
 interface Machines extends NodeMachine {
   readonly count: number;
   readonly runs: readonly Component[];
 }
 
-/** Returns what all machines together have, and their price where the plan has one for each. */
+/** Returns the total resources of all machines, and their total price if the plan has a price for each. */
 export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[]): [string, GivenValue][] {
   const machines = [...neededMachines(needs, cluster), ...otherMachines(cluster.instances)];
   const total = (key: keyof NodeMachine, formula: string): GivenValue => ({
@@ -56,11 +56,10 @@ export function costOf(
   return costs.has(component) ? (costs.get(component) ?? null) : 0;
 }
 
-/** What one machine of a component costs an hour on average. `other` runs nothing that is sized. Undefined without a price. */
-/** Returns what each node that an order adds puts on the monthly bill. Undefined without its price. */
+/** Returns the monthly price of each node that an order adds, or undefined if the plan has no price for it. */
 export function newNodePrice(need: Order, { plan }: Subject): number | undefined {
   if (!plan?.prices.nodes.size) return undefined;
-  // The schedule says how many Compute Nodes run, however many there are.
+  // The schedule sets how many Compute Nodes run, so adding more costs nothing.
   if (need.component === 'tiflash-compute' && plan.computeNodes.length > 0) return 0;
   const hourly = totalPrice(missing([need]), hourlyPrices(plan, 0));
   return hourly && (hourly * hoursOfMonth) / sum(need.add.map(({ count }) => count));
@@ -70,7 +69,7 @@ type HourlyPrice = (payer: Payer) => number | undefined;
 
 type Payer = Component | 'other';
 
-/** Returns the monthly cost of the machines that the files list, by the component that pays. Undefined where one has no price. */
+/** Returns the monthly cost of the listed machines, by the component that pays. Undefined if a machine has no price. */
 export function listedCosts(
   { cluster, plan }: Subject,
   prices?: HourlyPrice,
@@ -94,7 +93,7 @@ export function listedCosts(
   );
 }
 
-/** In the order of a bill. */
+/** The components in the order in which a bill lists them. */
 const payers: readonly Component[] = [
   'tikv',
   'tidb',
@@ -105,7 +104,7 @@ const payers: readonly Component[] = [
   ...companionRoles,
 ];
 
-/** A shared machine counts for its most expensive component, and of equal ones for the first in `order`. */
+/** Returns the monthly costs by payer. A shared machine is billed to its dearest component; `order` breaks ties. */
 function costsOf(
   machines: readonly Pick<Machines, 'count' | 'runs'>[],
   order: readonly Component[],
@@ -124,18 +123,18 @@ function costsOf(
   );
 }
 
-/** The totals and the cost of each component ask for the same. */
+/** Returns the needed machines. It is cached, because the totals and the cost of each component all need it. */
 const neededMachines = rememberedPair((needs: readonly Order[], cluster: Cluster) => [
   ...present(cluster, needs),
   ...missing(needs),
 ]);
 
-/** Returns the machines of the nodes that are needed. Nodes stay where others are needed anyway, and spare ones are left out. */
+/** Returns the existing machines of the needed nodes. Machines that are needed anyway are kept first, and spares dropped. */
 function present(cluster: Cluster, needs: readonly Order[]): Machines[] {
   const onMachine = groupBy(cluster.instances.filter(componentOf), machineOf);
   const others = cluster.instances.filter((node) => componentOf(node) === undefined).map(machineOf);
   const chosen = new Set(others.filter((machine) => onMachine.has(machine)));
-  // The machine of a companion is needed anyway, so the database's nodes on it stay first.
+  // A companion's machine is needed anyway, so companions go first and the database nodes on their machines are kept.
   const rank = ({ component }: Order) => Number(!isCompanion(component));
   for (const { component, count } of needs.toSorted((a, b) => rank(a) - rank(b))) {
     const nodes = instancesOf(cluster, component).map((node) => {
@@ -155,7 +154,7 @@ function present(cluster: Cluster, needs: readonly Order[]): Machines[] {
   return [...chosen].map((machine) => machineUnder(ownersOf(onMachine.get(machine) ?? []), needs));
 }
 
-/** The nodes that a machine is bought for. Companions on a machine of the database are its guests. */
+/** Returns the nodes that a machine is bought for. Companions count only if the machine runs no database node. */
 function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
   const counted = nodes.filter((node) => componentOf(node) !== undefined);
   const ofDatabase = counted.filter(({ role }) => !isCompanion(role));
@@ -167,7 +166,7 @@ function machineUnder(nodes: readonly Instance[], needs: readonly Order[]): Mach
   const eachOf = (node: Instance) => needs.find(({ component }) => component === componentOf(node))?.each;
   const whole = (what: 'cpuCores' | 'memoryBytes', name: 'cores' | 'memoryBytes') => {
     const stated = nodes.map((node) => node.resources[what]);
-    // The plan tells the machine, a file what each process may take of it.
+    // The plan states the whole machine, while a topology or manifest states each process's part.
     const planned = stated.flatMap((one) => (one?.origin === 'plan' ? [one.value] : []));
     if (planned.length > 0) return Math.max(...planned);
     return nodes.reduce((sum, node, at) => sum + (stated[at]?.value ?? eachOf(node)?.[name] ?? 0), 0);
@@ -201,14 +200,14 @@ function missing(needs: readonly Order[]): Machines[] {
   );
 }
 
-/** The machines that run only what is not sized, such as Grafana. They count as the topology has them. */
+/** Returns the machines that run only components that are not sized, such as Grafana, as the topology lists them. */
 function otherMachines(instances: readonly Instance[]): Machines[] {
   return [...groupBy(instances, machineOf).values()]
     .filter((nodes) => nodes.every((node) => componentOf(node) === undefined))
     .map((nodes) => machineUnder(nodes, []));
 }
 
-/** How many machines cost nothing in the total, because they run no part of the database and the plan has no price for them. */
+/** Returns the number of machines that the total omits: they run no part of the database and have no price in the plan. */
 export function unpricedMachines({ cluster, plan }: Subject): number {
   const isPriced = (key: string) => plan?.prices.nodes.has(key) === true;
   if (isPriced('node')) return 0;
@@ -217,7 +216,7 @@ export function unpricedMachines({ cluster, plan }: Subject): number {
   ).length;
 }
 
-/** Returns the price of these machines for an hour. One that runs several components costs as the dearest of theirs. */
+/** Returns the hourly price of these machines. A machine with several components costs as much as its dearest component. */
 function totalPrice(
   machines: readonly Pick<Machines, 'count' | 'runs'>[],
   prices: HourlyPrice,
@@ -231,7 +230,7 @@ function totalPrice(
   return total;
 }
 
-/** Returns the plan's prices for a cluster with so many Compute Nodes. Those run only for the hours of the schedule. */
+/** Returns the plan's prices for a cluster with `computeNodes` Compute Nodes, which run only in the scheduled hours. */
 function hourlyPrices(plan: Plan | undefined, computeNodes: number): HourlyPrice {
   const duty = plan?.computeNodes.length && computeNodes > 0 ? scheduledNodes(plan) / computeNodes : 1;
   return (payer) => {
@@ -249,7 +248,7 @@ function computeNodesOf(needs: readonly Order[]): number {
 
 const hoursOfDay = 24;
 
-/** The Compute Nodes that the plan's schedule runs, the mean over the day. */
+/** Returns the number of Compute Nodes that the plan's schedule runs, averaged over the day. */
 export function scheduledNodes({ computeNodes }: Plan): number {
   const nodeHours = computeNodes.reduce((sum, { from, to, replicas }) => {
     const hours = to > from ? to - from : to - from + hoursOfDay;

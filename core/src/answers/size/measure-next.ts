@@ -1,4 +1,4 @@
-/** Which measurement narrows the counts most: each is tried by holding what it would settle at its middle value. */
+/** Finds the measurements that narrow the counts most. Each is tried by fixing its quantity at the middle value. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -14,7 +14,7 @@ import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
 
-/** Keys of the plan, each with the formula or input that it settles. Of two that help alike, the earlier is easier to get. */
+/** The plan's keys, each with the formula or input that it determines. The easier measurements come first. */
 const settledBy: Readonly<Record<string, string>> = {
   'workload.data': 'data',
   'workload.qps': 'qps',
@@ -34,7 +34,7 @@ const narrowsCounts = tr(
   'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
 );
 
-/** The measurements that narrow a count, the one that settles most machines first. */
+/** Returns the measurements that narrow a count, sorted by the number of machines that each makes certain. */
 export function measureNext(
   cluster: Description,
   needs: readonly Unrendered<Need>[],
@@ -46,7 +46,7 @@ export function measureNext(
   const tried = (key: string, of: Subject, pinned: readonly string[]) => {
     const sampling = { ...usualSampling, pinned: new Set(pinned) };
     const counts = countersOf(cluster, demandOf(of, of.profile, sampling)).map(({ count }, at) => {
-      // A value that is held at its middle moves only the ends, so the middle needs no new search.
+      // Fixing a value at its middle moves only the ends of the range, so the middle needs no new search.
       const mid = counters[at]?.count({ month, end: 'mid' }) ?? 0;
       const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];
       return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
@@ -56,7 +56,7 @@ export function measureNext(
   const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const ofFormulas = Object.entries(settledBy).flatMap(([key, name]) => {
     if (measured.has(key)) return [];
-    // A measurement of today does not say how many queries there will be.
+    // A measurement of today does not say how many queries there will be, so the QPS stays uncertain.
     const pinned = sheet.uncertaintiesOf(name).filter((other) => other !== 'qps' || name === 'qps');
     return pinned.length === 0 ? [] : tried(key, subject, pinned);
   });

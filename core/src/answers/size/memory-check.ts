@@ -1,4 +1,4 @@
-/** The memory budgets as a condition of `size`'s verdict. */
+/** Turns the memory budgets into a condition of the verdict of `size`. */
 
 import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
@@ -26,7 +26,7 @@ const messages = {
   overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
 };
 
-/** The parts that a setting or the workload makes large. */
+/** The messages for the parts of a budget that a setting or the workload can make large. */
 const causes: Readonly<Record<string, Template>> = {
   'block-cache': tr('block caches take {bytes}'),
   connections: tr('connections take {bytes}'),
@@ -36,9 +36,10 @@ const causes: Readonly<Record<string, Template>> = {
 };
 
 /**
- * Fails where a machine or Pod has too little memory today. It warns where that comes within `horizon` months, or where
- * the processes allow themselves more than there is, or where more was measured than expected. A memory that no file gives is listed, and changes no verdict.
- * A process that is killed today comes before an order, unless nodes are ordered for their memory (`isOrdered`).
+ * Returns the condition `memory`. It fails if a machine or Pod has too little memory today. It warns if that happens
+ * within `horizon` months, if the processes' limits exceed the memory, or if more was measured than expected. An
+ * unknown memory size is listed, and changes no verdict. A failure outweighs an order for the headline, unless the
+ * nodes are ordered for their memory (`isOrdered`).
  */
 export function memoryCheck(cluster: Description, horizon: number, isOrdered: boolean): Check {
   const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
@@ -90,7 +91,7 @@ function troubleOf(cluster: Description, horizon: number, only?: Component): Tro
     : trouble('warning', message(messages.later, { scope, month }));
 }
 
-/** A part is the cause if it takes more than half of what is needed. */
+/** Returns the headlines for a lack of memory. A part is named as the cause if it takes more than half of what is needed. */
 function failedHeadlines(
   { bytes, ofBytes, capped, budget }: BudgetExcess,
   scope: string,

@@ -1,4 +1,4 @@
-/** The machines to have: how many of each component, what each is, where they go, and which resource decides. */
+/** Computes the orders: the count of each component, its hardware, its locations, and the resource that decides. */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
@@ -26,13 +26,13 @@ import { type Counts, sitesOf } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 import { withOutOfService } from './verdict/out-of-service';
 
-/** Formulas by which a plan sets a count itself. */
+/** Matches the formulas with which a plan sets a count itself. */
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 
-/** By horizon. Counters belong to one cluster and one demand. The verdict, the cost and a rule ask for the same orders. */
+/** A cache of orders by counters and horizon. The verdict, the cost and a rule all ask for the same orders. */
 const ordersBy = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
 
-/** What the cluster needs within `horizon` months. The judge has accepted every count that the plan does not set itself. */
+/** Returns what the cluster needs within `horizon` months. Every count is verified, unless the plan sets it by a formula. */
 export function ordersOf(
   cluster: Description,
   horizon = usualHorizon,
@@ -65,7 +65,7 @@ function newOrders(
   ].map((order) => withOutOfService(order, cluster, demand, horizon));
 }
 
-/** Where no disk of a component is known, its nodes have the one that they need. */
+/** Returns the order with the needed disk size for its nodes, if no disk of its component is known. */
 function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
   const disk = disks.find(({ component, scope }) => component === order.component && scope === undefined);
   return disk === undefined ? order : { ...order, each: { ...order.each, diskBytes: disk.bytes } };
@@ -80,14 +80,14 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     search.lacks(tried, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
-  // Stores whose disks are unknown stay for their data.
+  // Stores with unknown disks are kept because of their data.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const month = isShort
     ? (fewest((tried) => lacks(search.today, tried).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
-  // The furthest beyond its limit comes first.
+  // The lacks are sorted by how far they exceed their limits, the worst first.
   const failures = (month === undefined ? [] : lacks(search.today, month)).flatMap((lack) =>
     'resource' in lack && lack.resource === because ? [lack.failure] : [],
   );
@@ -106,7 +106,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   };
 }
 
-/** The level of a failure that the judge has tried. Undefined where it takes only one store. */
+/** Returns the level of a failure that the capacity model tried, or undefined if the failure takes only one store. */
 function widerLoss(cluster: Description, component: Component, failure: string): string | undefined {
   const { unit, keys } = placedFleetOf(cluster).tolerance;
   if (unit !== 'machine') return undefined;
@@ -117,7 +117,7 @@ function widerLoss(cluster: Description, component: Component, failure: string):
   return new Set(stores.map(({ machine }) => machine)).size < stores.length ? 'machine' : undefined;
 }
 
-/** What the judge finds lacking with one machine fewer. */
+/** Returns the reason for a count: what would be lacking with one machine fewer. */
 function reasonFor(
   { component, search, smallest }: Counter,
   demand: Demand,
@@ -128,7 +128,7 @@ function reasonFor(
   const own = [...counts].filter(([site]) => site.component === component).sort((a, b) => b[1] - a[1]);
   const grown = own.filter(([site, machines]) => machines > site.present);
   const fewer = new Map(counts);
-  // Zones that are kept equal may have a machine or two to spare.
+  // Try each site, because zones that are kept equal may have a machine or two to spare.
   for (const [site, machines] of grown.length > 0 ? grown : own) {
     fewer.set(site, Math.max(0, machines - 1));
     const lacks = search.lacks(fewer, demand, outlook).filter((lack) => lack.component === component);
@@ -138,7 +138,7 @@ function reasonFor(
   return 'failures';
 }
 
-/** For a count that a formula sets. */
+/** Returns the order for a count that a formula sets. */
 function fixedOrder(
   cluster: Description,
   demand: Demand,
@@ -163,7 +163,7 @@ function fixedOrder(
   };
 }
 
-/** As many members as the failures ask for. One leads, so that a larger load needs larger machines and not more. */
+/** Returns PD's order. Failures decide the count. One member leads, so more load needs larger machines, not more. */
 function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { sheet, subject, works } = demand;
   const count = sheet.value('pd_count');
@@ -180,7 +180,7 @@ function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[]
   ];
 }
 
-/** One Prometheus scrapes all processes. A disk that no file gives is the advised one, or larger if the metrics need that. */
+/** Returns the order for one Prometheus. An unknown disk has the advised size, or more if the metrics need more. */
 function monitoringOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { count, diskBytes } = demand.subject.shapes.monitoring;
   if (count === 0) return [];
@@ -190,14 +190,14 @@ function monitoringOrder(cluster: Description, demand: Demand, horizon: number):
   return [{ ...order, each, because: 'disk-space' }];
 }
 
-/** The middle count of an order in a month. */
+/** Returns a function that gives an order's middle count in any month. */
 export function monthlyCount(order: Order, counters: readonly Counter[]): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
   return (month) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
 }
 
-/** An order with its count for each month up to the horizon, and its sentence. */
+/** Returns an order with its count for each month up to the horizon, and with its sentence. */
 export function needOf(
   order: Order,
   counters: readonly Counter[],
@@ -205,7 +205,7 @@ export function needOf(
   today?: string,
 ): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount'> {
   const countIn = monthlyCount(order, counters);
-  // The load only grows, so the months between two with equal counts have that count too.
+  // The load only grows, so if two months have equal counts, all months between them have that count too.
   const between = (from: number, to: number): number[] => {
     if (to - from <= 1 || countIn(from) === countIn(to))
       return Array.from({ length: to - from }, () => countIn(from));
@@ -217,8 +217,8 @@ export function needOf(
 }
 
 /**
- * The hardware of one node: of the node with the id `like`, else the median. It comes from the plan or the topology, else
- * from TiDB's documentation. Nodes of a component that share a machine get a part of it each.
+ * Returns the hardware of the node with the id `like`, or else the median. Values come from the plan or the topology,
+ * or else from TiDB's documentation. Nodes of a component that share a machine each get a part of it.
  */
 function eachOf(
   { subject: { cluster }, sheet }: Demand,

@@ -1,4 +1,4 @@
-/** The machines behind an order, with addresses and names that the cluster does not use. */
+/** Generates the new machines of an order, with addresses and names that the cluster does not use. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
@@ -11,7 +11,7 @@ import type { Order } from './order';
 
 export interface NewProcess {
   readonly like: Instance | undefined;
-  /** With the machine's own host label. */
+  /** The labels, including the machine's own host label. */
   readonly labels: NewNodes['labels'];
   readonly name: string | undefined;
 }
@@ -24,7 +24,7 @@ export interface NewMachine {
 
 export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 
-/** Each address follows that of the nearest machine, so it is in the subnet of its zone while that has room. */
+/** Returns the new machines. Each address follows the nearest machine's, so it stays in its zone's subnet if possible. */
 export function newMachinesOf(
   description: Description,
   orders: Ordered,
@@ -76,7 +76,7 @@ export function newMachinesOf(
   });
 }
 
-/** The last node in the same place, of the same component if there is one. */
+/** Returns the last node in the same location, preferably of the same component. */
 function nearestNode({ nodes }: Description, component: Component, labels: NewNodes['labels']) {
   let near = nodes;
   for (const [key, value] of Object.entries(labels)) {
@@ -90,7 +90,7 @@ function nearestNode({ nodes }: Description, component: Component, labels: NewNo
   );
 }
 
-/** Counts up from a name to one that is free, and never returns a name twice. */
+/** Returns a function that counts up from a name to the next free name, and never returns a name twice. */
 function nameSource(used: readonly string[]): (after: string) => string {
   const taken = new Set(used.map((name) => name.toLowerCase()));
   return (after) => {
@@ -109,7 +109,7 @@ function successor(name: string): string {
   }
   if (name.includes(':'))
     return name.replace(/[\da-f]*$/i, (group) => (BigInt(`0x0${group}`) + 1n).toString(16));
-  // Only the first part of a DNS name is the machine's own.
+  // Only the first part of a DNS name identifies the machine.
   return name.replace(/^[^.]*/, (own) =>
     /\d/.test(own)
       ? own.replace(/\d+(?=\D*$)/, (digits) => String(BigInt(digits) + 1n).padStart(digits.length, '0'))

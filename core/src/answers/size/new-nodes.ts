@@ -1,4 +1,4 @@
-/** Where the nodes go that a fleet with other counts has more. */
+/** Decides where the nodes go that given counts add to the fleet. */
 
 import { groupBy } from '../../base/collections/maps';
 import { isAssumedValue } from '../../model/capacity/assumed-domains';
@@ -8,7 +8,7 @@ import type { Component, NewNodes } from '../../model/results/size-result';
 import { machinesMost } from './search';
 import type { Counts, Site } from './sites';
 
-/** One entry for each place and tier. Labels are spelled as the cluster has them. */
+/** Returns one entry for each location and tier that gains nodes. Labels keep the cluster's spelling. */
 export function newNodesOf(cluster: Description, counts: Counts, component: Component): NewNodes[] {
   return [...counts]
     .filter(([site]) => site.component === component)
@@ -31,7 +31,7 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
     );
 }
 
-/** The counts with at least `more` further nodes, each at the site that has the fewest. */
+/** Returns counts with at least `more` additional nodes. Each machine goes to the site that has the fewest. */
 export function withMore(sites: readonly Site[], more: number): Counts {
   const counts = new Map(sites.map((site) => [site, site.present]));
   for (let left = Math.min(more, machinesMost); left > 0 && sites.length > 0; ) {

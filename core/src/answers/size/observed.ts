@@ -1,4 +1,4 @@
-/** Edits that keep the measurements of a plan true when the cluster changes. */
+/** Builds the edits that keep a plan's measurements true when the cluster changes. */
 
 import { sum } from '../../base/collections/sum';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -12,9 +12,9 @@ import { componentOf, instancesOf, roleOf } from '../../model/sizing/components'
 import { coresOf } from '../../model/sizing/core-pools';
 
 /**
- * What the plan observed is a mean over the nodes. The same total on more nodes is a lower mean. `changed` are the models
- * of the new nodes, or with a `sign` of -1 the nodes that leave. Each new machine has a list of its own, since nodes of one
- * list share the cores of their host.
+ * Returns edits that rescale the observed values. They are means over the nodes, so more nodes give a lower mean.
+ * `changed` has the models of the new nodes, or with a `sign` of -1 the nodes that leave. Each new machine has its
+ * own list, because the nodes in one list share the cores of their host.
  */
 export function rescaleObserved(
   { demand }: Description,
@@ -42,12 +42,12 @@ export function rescaleObserved(
   });
 }
 
-/** Multiplies a measurement, with both ends of its range. No edit where the plan does not have it. */
+/** Returns edits that multiply a measurement and both ends of its range. Empty if the plan lacks the measurement. */
 export function scaleObserved(plan: Plan | undefined, key: keyof Observed, factor: number): readonly Edit[] {
   return scaleNumbers(find(asMap(find(plan?.root, 'observed')?.value), key)?.value, factor);
 }
 
-/** Rounds down to four digits, so that rounding never takes an accepted cluster over a limit. */
+/** Scales each number and rounds it down to four digits, so that rounding never takes an accepted cluster over a limit. */
 function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Edit[] {
   const node = resolve(source);
   if (node?.kind !== 'scalar') {

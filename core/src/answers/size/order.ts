@@ -1,4 +1,4 @@
-/** What to order, in sentences: the same on the command line, above the lines of a file and in the report. */
+/** Words what to order. The command line, the lenses and the report share these sentences. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -15,7 +15,7 @@ import type { Families } from '../../model/sizing/families';
 import { dateAfter, monthName } from './dates';
 import { replacement } from './verdict/out-of-service';
 
-/** A need without what only the answer of `size` shows. */
+/** A `Need` without the fields that only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount'>;
 
 const messages = {
@@ -50,18 +50,18 @@ const messages = {
   cores: tr('{cores} cores'),
 };
 
-/** Whether nothing is to be ordered; undefined where nobody says what the load is. */
+/** Returns true if nothing has to be ordered, or undefined if the load is unknown. */
 export function isEnough(needs: readonly Order[]): boolean | undefined {
   if (needs.some(({ short, larger }) => short !== null || larger !== null)) return false;
   return loaded(needs).length > 0 ? true : undefined;
 }
 
-/** Whether the data fits with all nodes up, and only the copies of a failure find no room. */
+/** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
 export function lacksRepairRoom({ because, short }: Order): boolean {
   return because === 'disk-space' && short?.allUp === false;
 }
 
-/** What is lost in that failure: `store`, `machine`, or a level such as `zone`. */
+/** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
 export function lossOf({ short }: Order): string {
   return short?.lost ?? 'store';
 }
@@ -75,16 +75,16 @@ function loaded<One extends Order>(needs: readonly One[]): One[] {
 /** What the answer of `size` needs besides the counts. */
 export interface OrderContext {
   readonly uses: readonly Use[];
-  /** The sizes that unknown disks must have, in words. */
+  /** The messages with the sizes that unknown disks must have. */
   readonly disks: readonly Message[];
-  /** Months for which the counts hold. Undefined where the plan gives no growth. */
+  /** The number of months for which the counts hold. Undefined if the plan gives no growth. */
   readonly months: number | undefined;
   readonly families: Families;
 
   readonly today: string | undefined;
 }
 
-/** The answer of `size`: what is to be ordered of each component, or that nothing is. */
+/** Returns the answer of `size`: what to order of each component, or that nothing is needed. */
 export function orderSentence(needs: readonly Unrendered<Need>[], context: OrderContext): Message {
   const { uses, disks, months, today } = context;
   const [first] = uses;
@@ -131,7 +131,7 @@ function orderMessages(need: Unrendered<Need>, { families, today }: OrderContext
   ];
 }
 
-/** One component's part of it. */
+/** Returns the sentence on what one component needs. */
 export function needSentence(need: Order, today?: string): Message {
   if (need.short === null) return message(messages.needs, { nodes: enough(need) });
   const lacks = message(messages.lacks, { total: total(need), present: need.present });
@@ -153,7 +153,7 @@ function total({ component, count }: Order): Message {
   });
 }
 
-/** Why and from when the nodes are too few. */
+/** Returns sentences on why and from when the nodes are too few. */
 export function reasons(order: Order, today: string | undefined): Message[] {
   const { component, because, short } = order;
   if (because === null) return [message(messages.own)];
@@ -168,7 +168,7 @@ export function reasons(order: Order, today: string | undefined): Message[] {
   return [message(month === 0 ? now : later, args), ...(isDisk ? [message(messages.faster)] : [])];
 }
 
-/** `16 cores, 64 GiB and 2 TB`. */
+/** Describes a machine, such as `16 cores, 64 GiB and 2 TB`. */
 function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, disk }: Families): Message {
   const parts = [
     message(messages.cores, { cores: printNumber(cores) }),
@@ -178,10 +178,10 @@ function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, d
   return listOf(parts);
 }
 
-/** More places than this are summed up by their widest label. */
+/** The maximum number of locations to list. More are summed up by their coarsest label. */
 const placesMost = 5;
 
-/** Where the missing nodes go: `1 in z1 and 2 in z2`. Empty where no label tells. */
+/** Returns the locations of the new nodes, such as `1 in z1 and 2 in z2`. Empty if there are no labels or too many. */
 export function newDomains({ add }: Order): Wording {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(

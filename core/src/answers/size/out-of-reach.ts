@@ -1,4 +1,4 @@
-/** Plans that no number of machines can meet. */
+/** Detects plans that no number of machines can meet. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
@@ -22,7 +22,7 @@ const messages = {
   high: tr('The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.'),
 };
 
-/** Why the counts of this outlook are not enough. Undefined where they are. */
+/** Returns why even the largest counts are not enough for this outlook, or undefined if some count is enough. */
 export function outOfReach(
   counters: readonly Counter[],
   demand: Demand,

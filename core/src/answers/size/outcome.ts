@@ -1,4 +1,4 @@
-/** The conditions of `size`'s verdict. */
+/** Builds the conditions of the verdict of `size`. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -78,7 +78,7 @@ export function sizeOutcome(
   return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
 }
 
-/** `objectives`: those of the plan, judged on the nodes that are there. `losses`: the conditions of `sizeLossChecks`. */
+/** Returns the conditions of `size`. `objectives` are judged on the existing nodes. `losses` come from `sizeLossChecks`. */
 export function sizeChecks(
   cluster: Description,
   {
@@ -96,7 +96,7 @@ export function sizeChecks(
 ): Check[] {
   const guesses = guessesOf(cluster);
   const order = orderTrouble(needs, steps, guesses);
-  // The condition `disks` speaks of an unknown disk.
+  // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
   return [
@@ -138,7 +138,7 @@ function largerPd(needs: readonly Order[]): Trouble | undefined {
   return larger ? trouble('failed', message(messages.larger, larger)) : undefined;
 }
 
-/** Returns the trouble of a limit that more nodes do not lift, or else that of a use which rests on a guess. */
+/** Returns the trouble for a limit that more nodes do not lift, or else for a use that rests on a guess. */
 function limitTrouble(uses: SizeResult['uses'], guess: Judgement | undefined): Trouble | undefined {
   const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
   if (limited === undefined) return guess && trouble('unknown', message(messages[guess.missing ?? 'places']));
@@ -155,18 +155,18 @@ function isUnsizedChangefeed({ component, because }: Order): boolean {
   return component === 'ticdc' && because === null;
 }
 
-/** The speed of the disks is that of today's stores, so it is asked for only until more of them are due. */
+/** Returns the months for which the disk speed is checked. It applies to today's stores, so it ends when more are due. */
 export function speedMonths(needs: readonly Order[], horizon: number): number {
   const due = needs.find(({ component }) => component === 'tikv')?.short?.month;
   return due === undefined ? horizon : Math.max(0, due - 1);
 }
 
-/** The months for which an answer holds. Undefined where the plan gives no growth: nothing is known of later months. */
+/** Returns the months for which an answer holds. Undefined if the plan gives no growth, so later months are unknown. */
 export function monthsAhead({ demand }: Description, horizon: number): number | undefined {
   return grows(demand) ? horizon : undefined;
 }
 
-/** The nodes that are missing now or within the horizon. */
+/** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
 export function orderTrouble(
   needs: readonly Order[],
   steps: readonly Step[],
@@ -209,7 +209,7 @@ function objectiveCheck(
   return { what, trouble: found, rests: [gap, ...rests] };
 }
 
-/** The resources whose use rests on a guess, such as disks of an assumed size. */
+/** Returns the usages that rest on a guess, such as disks of an assumed size. */
 export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
     const guess = guessBehind(cluster, usage);

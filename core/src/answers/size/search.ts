@@ -1,4 +1,4 @@
-/** The smallest fleet that the judge accepts. */
+/** Searches for the smallest fleet that the capacity model accepts. */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
@@ -21,25 +21,25 @@ import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import { type Counts, resized, type Site, sitesOf } from './sites';
 
-/** Machines of one component. No published cluster comes near it. */
+/** The maximum number of machines of one component. No published cluster comes near it. */
 export const machinesMost = 10_000;
 
 export interface Smallest {
   readonly counts: Counts;
   readonly fleet: Fleet;
-  /** False where even `machinesMost` are not enough. `fleet` then has that many. */
+  /** False if even `machinesMost` machines are not enough. `fleet` then has that many. */
   readonly isAccepted: boolean;
 }
 
 type Accepts = (counts: Counts) => boolean;
 
-/** What the judge has said of one fleet so far, in months. */
+/** The known bounds for one fleet: the last month in which it is enough, and the first month in which it is not. */
 interface Lifetime {
   enoughUpTo: number;
   shortFrom: number;
 }
 
-/** One search for each set of components that share machines, and so each other's cores. */
+/** Returns one search for each set of components that share machines, because they compete for the same cores. */
 export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
   let sets = components.map((component) => [component]);
   for (const { processes } of fleet.groups) {
@@ -49,7 +49,7 @@ export function searchesOf(fleet: Fleet, components: readonly Component[]): Sear
   return sets.map((set) => new Search(fleet, set));
 }
 
-/** Keeps the fleets that it has tried: other months and other ends of the ranges try the same ones. */
+/** The search for one set of components. It caches the fleets, since other months and ends of the ranges try them too. */
 export class Search {
   readonly sites: readonly Site[];
   readonly today: Counts;
@@ -71,7 +71,7 @@ export class Search {
     };
   }
 
-  /** What more nodes of these components would mend in a fleet with these counts. The worst comes first. */
+  /** Returns the lacks in a fleet with these counts that more nodes of these components would fix, the worst first. */
   lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | TooFew)[] {
     const [fleet, own] = [this.fleetWith(counts), this.partOf(demand)];
     return [...beyondLimits(fleet, own, outlook).filter(needsNodes), ...tooFewOf(fleet, own)].filter(
@@ -79,7 +79,7 @@ export class Search {
     );
   }
 
-  /** Returns the usages of a fleet with these counts. `judgedUsages` gives those among which `lacks` finds its shortfalls. */
+  /** Returns the usages of a fleet with these counts. With `judgedUsages`, they are the usages that `lacks` examines. */
   usages(counts: Counts, demand: Demand, outlook: Outlook, usagesOf: typeof judgedUsages): Shortfall[] {
     return usagesOf(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
   }
@@ -95,8 +95,9 @@ export class Search {
   }
 
   /**
-   * Adds machines to the sites that have the fewest until the judge accepts, then takes back all that it can. A component
-   * that gets none gives up its spare ones. Machines are never moved.
+   * Returns the smallest accepted fleet. It adds machines to the sites that have the fewest until `accepts` holds,
+   * and then removes as many as it can. A component that needs no new machines gives up its spare machines. Machines
+   * are never moved.
    */
   smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): Smallest {
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
@@ -105,7 +106,8 @@ export class Search {
       const at = (level: number): Counts =>
         new Map(this.sites.map((site) => [site, Math.max(site.present, level)]));
       const most = Math.floor((machinesMost * this.components.length) / this.sites.length);
-      // Use falls about in proportion to the machines, so one judgement corrects the guess for failures and unevenness.
+      // Use falls roughly in proportion to the machines, so one judgement corrects the guess for failures and
+      // unevenness.
       const first = Math.min(most, Math.max(guess(this.sites), Math.min(...counts.values())));
       const excess = this.lacks(at(first), demand, outlook).map((lack) =>
         'limit' in lack ? lack.scalable / lack.limit : 1,
@@ -113,7 +115,7 @@ export class Search {
       const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      // The level is that of the sites which need most. Those that need far less would come down from it step by step.
+      // `level` fits the sites that need most. Start at their own guess for sites that need far less, to save steps.
       const start = (sites: readonly Site[]) => (guess(sites) < level / 2 ? guess(sites) : machinesMost);
       counts = this.traded(this.trimmedOrder(counts, this.sites, accepts, start), accepts);
     }
@@ -129,7 +131,7 @@ export class Search {
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
-  /** Returns the smallest fleet that is enough for `demand`, and for all of its `futures` but `misses`. */
+  /** Returns the smallest fleet that is enough for `demand`, and that fails in at most `misses` of the `futures`. */
   safest(demand: Demand, outlook: Outlook, futures: readonly Demand[], misses: number): Smallest {
     const usual = this.smallest(demand, outlook);
     const isShort = (counts: Counts, future: Demand) =>
@@ -155,7 +157,7 @@ export class Search {
     });
   }
 
-  /** The load only grows. A fleet that is enough in one month is enough before it, and one that is not stays too small. */
+  /** Returns a cached test of counts. The load only grows, so one result also settles all earlier or all later months. */
   private acceptsIn(demand: Demand, outlook: Outlook): Accepts {
     const { month, end } = outlook;
     const own = this.partOf(demand);
@@ -169,7 +171,7 @@ export class Search {
     };
   }
 
-  /** Without the new machines that these sites can spare. `guess` is where the search of alike sites begins. */
+  /** Returns the counts without the new machines that these sites can spare. `guess` is the start of each search. */
   private trimmedOrder(
     start: Counts,
     sites: readonly Site[],
@@ -182,7 +184,7 @@ export class Search {
     return counts;
   }
 
-  /** Either component relieves a machine that both share: a few more of one may save many of the other. */
+  /** Trades machines between components that share machines: a few more of one component may save many of another. */
   private traded(start: Counts, accepts: Accepts): Counts {
     let counts = start;
     for (const component of this.components) {
@@ -203,7 +205,7 @@ export class Search {
     return counts;
   }
 
-  /** Takes machines from the largest of these sites for as long as the judge accepts. `guess` is a count for one site. */
+  /** Removes machines from the largest of these sites while `accepts` holds. `guess` is a count for one site. */
   private trimmed(
     counts: Counts,
     sites: readonly [Site, ...Site[]],
@@ -224,7 +226,7 @@ export class Search {
     return at(fewest((step) => accepts(at(step)), steps * guess, most) ?? most);
   }
 
-  /** Where each zone has a copy of everything, a smaller zone would fill up first. */
+  /** Returns true if zones must have equal counts. If each zone has a copy of all data, a smaller zone fills up first. */
   private keepsZonesEqual({ component, tier, model }: Site): boolean {
     const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
     return (
@@ -246,7 +248,7 @@ function covers(a: Counts, b: Counts): boolean {
   return true;
 }
 
-/** Sites with equal disks grow alike. */
+/** Returns a key that is equal for sites with equal disks, which grow together. */
 function hardwareKey({ component, tier, groups }: Site): string {
   const disks = groups.map((group) =>
     sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
@@ -254,7 +256,7 @@ function hardwareKey({ component, tier, groups }: Site): string {
   return `${component} ${tier} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
 }
 
-/** Machines for each site, if the totals were spread evenly and nothing failed. */
+/** Returns the machines that each site would need if the totals were spread evenly and nothing failed. */
 function firstGuess(sites: readonly Site[], { works, subject }: Demand, outlook: Outlook): number {
   const guesses = works.map(({ component, amount, usual, limit }) => {
     const nodes = sum(

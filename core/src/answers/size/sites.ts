@@ -1,4 +1,4 @@
-/** Where the machines of a component can be added or taken away: a site is one tier in one zone. */
+/** Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
@@ -21,20 +21,20 @@ import { roleOf } from '../../model/sizing/components';
 
 export interface Site {
   readonly component: Component;
-  /** Stores that the same rules may use are one tier. */
+  /** The key of the tier. Stores that the same placement rules may use form one tier. */
   readonly tier: string;
   /** The machines that run the component here today. */
   readonly groups: readonly Group[];
   readonly present: number;
-  /** The usual machine of the tier. New ones are like it, and run only this component. */
+  /** The usual machine of the tier. New machines copy it, but run only this component. */
   readonly model: Group;
-  /** So many new machines, in the racks that have the fewest. */
+  /** Returns `count` new machines, placed in the racks that have the fewest. */
   readonly added: (count: number) => Group[];
-  /** The groups that give up so many machines, from the racks that have the most. */
+  /** Returns how many of `count` removed machines each group loses, taken from the racks that have the most. */
   readonly removed: (count: number) => ReadonlyMap<Group, number>;
 }
 
-/** TiKV grows where its tier is today. The other components may also go to any domain of TiKV that can fail. */
+/** Returns a component's sites. TiKV grows where its tier is today. Other components may use any failure domain of TiKV. */
 export function sitesOf(fleet: Fleet, component: Component): Site[] {
   const running = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
@@ -65,7 +65,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
         groups,
         1,
       );
-      // Shared machines stay longest: they are paid for anyway.
+      // Shared machines are removed last, because they are paid for anyway.
       const rank = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
       return {
         component,
@@ -84,7 +84,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
   });
 }
 
-/** Zones are the domains of the widest level that has several. */
+/** Returns a function that gives a location's zone. Zones are the domains of the coarsest level that has several. */
 function zoneReader(stores: readonly Group[]): (place: Labels) => string {
   const key = [...(stores[0]?.place.keys() ?? [])].find(
     (level) => new Set(stores.map(({ place }) => place.get(level))).size > 1,
@@ -92,7 +92,7 @@ function zoneReader(stores: readonly Group[]): (place: Labels) => string {
   return (place) => place.get(key ?? '')?.toLowerCase() ?? '';
 }
 
-/** The plan's machine for the component, else the median by disks and cores. */
+/** Returns the plan's machine for the component, or else the median machine by disks and cores. */
 function usualMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
   const disks = (group: Group) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
   const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
@@ -132,7 +132,7 @@ function newMachine(model: Group, component: Component, place: Labels): Group {
   };
 }
 
-/** The model for a component that the cluster does not have yet. */
+/** Returns the model machine for a component that the cluster does not have yet. */
 function firstMachine({ rules }: Fleet, component: Component): Group {
   const labels = component === 'tiflash' ? [{ key: 'engine', value: 'tiflash' }] : [];
   const processes = [
@@ -145,7 +145,10 @@ function firstMachine({ rules }: Fleet, component: Component): Group {
   return { count: 0, kind: component, processes, pools, place: new Map(), machines: [] };
 }
 
-/** How often each choice is taken in the first so many steps, where each step keeps the places as even as it can. */
+/**
+ * Returns a function that says how often each choice is taken in `count` steps that keep the locations as even as
+ * possible.
+ */
 function evenOrder(
   choices: readonly Group[],
   present: readonly Group[],
@@ -185,10 +188,10 @@ function evenOrder(
   };
 }
 
-/** The machines that each site has. */
+/** The number of machines at each site. */
 export type Counts = ReadonlyMap<Site, number>;
 
-/** The fleet with these counts. */
+/** Returns the fleet with these counts. */
 export function resized(fleet: Fleet, counts: Counts): Fleet {
   const cuts = [...counts].flatMap(([site, count]) =>
     [...site.removed(Math.max(0, site.present - count))].map(([group, machines]) => ({

@@ -1,4 +1,4 @@
-/** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
+/** Answers `size`: computes what a workload needs of a cluster, and what the cluster has. */
 
 import { type Language, localized, type Message, withoutRepeats } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -54,13 +54,13 @@ import type { Step } from './verdict/order-headline';
 export interface SizeOptions {
   readonly language: Language;
 
-  /** Months to look ahead; a year where nothing is said. */
+  /** The number of months to look ahead. The default is 12. */
   readonly horizon?: number | undefined;
-  /** `2027-06-30`. Without it, the answer has no dates. */
+  /** Today's date, such as `2027-06-30`. Without it, the answer has no dates. */
   readonly today?: string | undefined;
 }
 
-/** Works out the figures with their assumptions. Refuses where no count is enough. */
+/** Computes the figures with their assumptions. Returns a problem if no count is enough. */
 function figuring(described: Description, options: SizeOptions) {
   const { language, horizon = usualHorizon } = options;
   const { demand } = described;
@@ -93,7 +93,7 @@ function figuring(described: Description, options: SizeOptions) {
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
 
-/** Returns only these parts of `sizeCluster`, for a hover. It judges no failure and no future. */
+/** Returns only the figures, growth and assumptions of `sizeCluster`, for a hover. It judges no failure and no future. */
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
   const found = figuring(described, options);
   if (!found.ok) return found;
@@ -105,7 +105,7 @@ export function sizeFigures(described: Description, options: SizeOptions): Resul
   };
 }
 
-/** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
+/** Sizes one cluster, or returns a problem if no count is enough. Without a plan it reports only capacities and counts. */
 export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
   const found = figuring(described, options);
   if (!found.ok) return found;
@@ -169,14 +169,14 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...(notes.length === 0 ? {} : { notes }),
     assumptions: withoutRepeats(assumptions),
   };
-  // The figures are in `language` already, and a walk through all their derivations would take long.
+  // The figures are already in `language`, and rendering all their derivations again would be slow.
   return {
     ok: true,
     result: { ...rendered<SizeResult>(withOutageFirst(result, described), language), figures },
   };
 }
 
-/** What the figures of `size` assume. */
+/** Returns the assumptions behind the figures of `size`. */
 export function sizeAssumptions(
   described: Description,
   horizon: number,
@@ -185,7 +185,7 @@ export function sizeAssumptions(
   return [...assumptionsOf(described, sheet), ...described.demand.assumptions];
 }
 
-/** The headline of `size` for these orders, with the objectives of these `names`. It reads no range and derives no figure. */
+/** Returns the verdict of `size` for these orders and the objectives in `names`. It computes no range and no figure. */
 export function judgeOrders(
   described: Description,
   needs: readonly Order[],
@@ -195,7 +195,8 @@ export function judgeOrders(
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon);
-  // An order makes the headline whatever else is missed, but it does not hide a restore that it would not mend.
+  // An order provides the headline whatever else is missed. A slow restore is still judged, as the order may not fix
+  // it.
   const only = names.filter(
     (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
   );

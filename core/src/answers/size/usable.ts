@@ -1,4 +1,4 @@
-/** How much data the disks at hand take: unequal disks, failure domains, rules and tiers counted. */
+/** Computes how much data fits on the existing disks, allowing for unequal disks, failure domains, rules and tiers. */
 
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -9,23 +9,23 @@ import type { Description } from '../../model/description/describe';
 import type { End } from '../../model/sizing/growing';
 
 /**
- * Logical data (one copy, before compression) with which no store is filled beyond `share` of its disk.
- * Nothing where the disks or the profile's factors are not known.
+ * Returns the most logical data (one copy, before compression) that fills no store beyond `share` of its disk.
+ * Returns undefined if the disks or the profile's factors are unknown.
  */
 export function usableBytes(cluster: Description, sheet: Sheet, share: number): Interval | undefined {
-  // The more a byte takes on disk, the fewer fit.
+  // The ends are swapped: the more space a byte takes on disk, the fewer bytes fit.
   const [low, mid, high] = (['high', 'mid', 'low'] as const).map((end) =>
     usableAt(cluster, sheet, share, end),
   );
   return low === undefined || mid === undefined || high === undefined ? undefined : { low, mid, high };
 }
 
-/** The same with one end of what a byte takes on disk. The middle needs no samples. */
+/** Returns the usable bytes for one end of the range of disk space per byte. The middle needs no samples. */
 function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): number | undefined {
   const { diskBytes } = cluster.demand.subject.shapes.tikv;
   if (diskBytes === undefined) return undefined;
   const perByte = sheet.value('disk_per_byte')?.[end];
-  // Data that takes no room fits without end: an override or a measurement that cannot be.
+  // Data that takes no space would fit without limit. That can only come from an impossible override or measurement.
   if (perByte === undefined || perByte <= 0) return undefined;
   const stores = allUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
     shares.flatMap(({ component, index, room }) => {

@@ -1,4 +1,4 @@
-/** Compares two states of one cluster by the conditions of `size` for today's load, and by those of `survive`. */
+/** Compares two states of one cluster by the conditions of `size` for today's load, and by the conditions of `survive`. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -23,15 +23,15 @@ export interface Fault {
   readonly what: string;
   /** The component or the resource. A fault of one part must not hide that of another. */
   readonly part?: string;
-  /** The level of the loss that causes it. Undefined where nothing has to fail. */
+  /** The level of the loss that causes the fault. Undefined if the fault exists with all nodes up. */
   readonly level?: string | undefined;
   readonly status: Trouble['status'];
-  /** Orders the faults of one condition and status, the worst highest. */
+  /** The severity among faults of the same condition and status. Higher is worse. */
   readonly amount: number;
-  /** The cluster cannot carry its load with all nodes up, or it misses an objective of its plan. */
+  /** True if the cluster cannot carry its load with all nodes up, or misses an objective of its plan. */
   readonly isFatal: boolean;
   readonly resource?: Resource | undefined;
-  /** Whole sentences. */
+  /** The explanation, in whole sentences. */
   readonly why: Message;
 }
 
@@ -43,14 +43,14 @@ const messages = {
   noAnswer: tr('Cannot tell what it survives'),
 };
 
-/** Amounts that differ by less are equal. A dump and PD's balance differ by as much, and so do two samples of Regions. */
+/** The tolerances for comparing amounts. A dump and PD's balance differ by this much, and so do two samples of Regions. */
 const noise = { quorums: 0.05, others: 0.01 };
 
 /** The faults of the later state. */
 export interface Comparison {
-  /** The earlier state lacks these, or has them less badly. The worst comes first. */
+  /** The faults that are new or worse than in the earlier state, the worst first. */
   readonly worse: readonly Fault[];
-  /** The earlier state has these at least as badly. */
+  /** The faults that were at least as bad in the earlier state. */
   readonly old: readonly Fault[];
 }
 
@@ -58,7 +58,7 @@ export interface Comparison {
 export function* worsening(earlier: Description, later: Description): Steps<Comparison> {
   const worse: Fault[] = [];
   const old: Fault[] = [];
-  // Most changes end without a fault. The earlier state is asked only where the later one has some.
+  // Most changes end without a fault, so the earlier state is judged only if the later state has faults.
   function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
     const found = yield* faultsOf(later);
     const known = found.length === 0 ? [] : yield* faultsOf(earlier);
@@ -69,7 +69,8 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
       );
       const least = amount - (what === 'quorums' ? noise.quorums : noise.others);
       if (same.some((one) => one.status !== status || one.amount >= least)) old.push(fault);
-      // New stores change the share of the Regions that a loss takes, also on the way to an objective.
+      // New stores change the fraction of Regions that a loss takes, even on the way to an objective. That is not
+      // fatal.
       else worse.push(what === 'quorums' && same.length > 0 ? { ...fault, isFatal: false } : fault);
     }
   }
@@ -95,13 +96,13 @@ function requiredLevel(cluster: Description): FailureLevel | undefined {
   return wanted && wanted.unit !== 'nothing' ? levels[levelIndex(levels, wanted)] : undefined;
 }
 
-/** Returns all levels, also those above the objective: a change must not give up a loss that is survived today. */
+/** Returns all levels, including those above the objective, because a change must not give up a loss survived today. */
 function judgedLevels(cluster: Description): FailureLevel[] {
   const required = requiredLevel(cluster);
   return [...(required ? [required] : []), ...levelsFrom(levelsOf(cluster), undefined)];
 }
 
-/** A label may stand for the machines in one state, and not in the other. */
+/** Returns a level's name for comparing two states. A label may represent the machines in only one of the states. */
 function nameOf({ level, isMachine }: FailureLevel): string {
   return isMachine ? 'machine' : levelWord(level).toLowerCase();
 }
@@ -118,7 +119,7 @@ function* allUpFaults(cluster: Description): Steps<Fault[]> {
   }));
 }
 
-/** A cluster without this level answers for all that it has. */
+/** Returns the faults caused by the losses of one level. A cluster without that level is judged on all its levels. */
 function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
   const models = modelsToJudge(cluster, 'sample');
   if (models === undefined) return [];
@@ -140,7 +141,7 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
   return faults.sort((a, b) => b.amount - a.amount);
 }
 
-/** The judge names only the busiest resource, so it is also asked about each resource of each component alone. */
+/** Returns the breaches as faults. `breachesOf` reports only the busiest resource, so each resource is also judged alone. */
 function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFatal'>[] {
   const { busy } = after.load;
   const alone = busy
@@ -162,7 +163,7 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
     if (status === 'met') return [];
     const what = `objectives.${objective}`;
     const fault = faultOf(what, { status: status === 'missed' ? 'failed' : 'unknown', headlines: [why] });
-    // The reserve for a failure is no reason to keep a change from running.
+    // Using up the reserve for a failure is no reason to refuse a change.
     const isFatal = status === 'missed' && (objective !== 'headroom' || shortfall?.failure === undefined);
     return { ...fault, isFatal, amount: shortfall?.use ?? 0, resource: shortfall?.resource };
   });
@@ -181,7 +182,8 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
         ...faultOf('nodes', found),
         part: component,
         amount: step.more,
-        // The sentence needs the range of the count, which costs two more searches. Most faults are old, and never shown.
+        // The sentence is lazy because the count's range costs two more searches, and most faults are old and never
+        // shown.
         get why() {
           return needSentence(need);
         },

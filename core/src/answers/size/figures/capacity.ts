@@ -1,4 +1,4 @@
-/** The disks at hand, and the data that they take. */
+/** Builds the figures for the existing disks and for the amount of data that fits on them. */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -55,7 +55,7 @@ function capacity(context: FigureContext, stores: readonly Instance[]): Derivati
   return stated(context, 'storage_capacity', titles.capacity, bytes, sources.topology);
 }
 
-/** The disks: of the cluster, of each failure domain, of each store. */
+/** Returns the disk capacity of the cluster, of each failure domain and of each store. */
 export function capacityFigures(context: FigureContext): Figure[] {
   const { subject } = context;
   const { level, domains } = subject.domains;
@@ -81,7 +81,7 @@ export function capacityFigures(context: FigureContext): Figure[] {
   });
 }
 
-/** The nodes that the topology has, beside those that are needed. */
+/** Returns the number of nodes of each role in the topology, for comparison with the needed counts. */
 export function presentFigures(context: FigureContext): Figure[] {
   return databaseRoles.flatMap((role) => {
     const { count } = context.subject.shapes[role];

@@ -1,4 +1,4 @@
-/** Figures out of derivations, in the reader's language. */
+/** Turns derivations into figures, in the reader's language. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { type Language, type Template, translate } from '../../../base/messages/message';
@@ -32,7 +32,7 @@ export function figure(context: FigureContext, name: string, scope: string, deri
   return { name, scope, ...printed(own, familyOf(context, name)) };
 }
 
-/** The formulas call all money USD. */
+/** Returns a derivation in the plan's currency. The formulas call all money USD. */
 function inCurrency(derivation: Derivation, currency: string): Derivation {
   if (currency === 'USD' || !derivation.unit.startsWith('USD')) return derivation;
   const children = derivation.children.map((child) => inCurrency(child, currency));
@@ -40,7 +40,10 @@ function inCurrency(derivation: Derivation, currency: string): Derivation {
   return { ...derivation, unit: named(derivation.unit), expression: named(derivation.expression), children };
 }
 
-/** Counts and bytes are whole, and all else keeps twelve digits. A thousand stores share a few derivations. */
+/**
+ * Rounds counts and bytes to integers, and all else to twelve digits. It is cached, since many stores share a
+ * derivation.
+ */
 const printed = remembered((derivation: Derivation, given: string): Omit<Figure, 'name' | 'scope'> => {
   const { title, unit } = derivation;
   const family = given === 'binary' ? 'binary' : 'decimal';
@@ -51,7 +54,7 @@ const printed = remembered((derivation: Derivation, given: string): Omit<Figure,
   return { title, value: mid, unit, low, high, text, ...(family === 'binary' && { family }), derivation };
 });
 
-/** A derivation that no expression of the catalogue tells. */
+/** Returns a derivation for a value that code computes, rather than a formula of the catalogue. */
 export function computed(
   context: FigureContext,
   name: string,
@@ -87,7 +90,7 @@ export function stated(
   return computed(context, name, title, exactly(value), unit, '', source);
 }
 
-/** Region sizes are always powers of two; memory has a family of its own. */
+/** Returns binary or decimal units for a figure. Region sizes are always binary, and memory has its own setting. */
 function familyOf({ families }: FigureContext, name: string): ByteFamily {
   if (name.startsWith('regions.')) return 'binary';
   return /memory/i.test(name) ? families.memory : families.data;

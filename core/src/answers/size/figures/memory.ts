@@ -1,4 +1,4 @@
-/** The memory budgets and the block caches as figures, so that `--explain` derives them. */
+/** Turns the memory budgets and the block caches into figures, so that `--explain` can derive them. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
@@ -27,8 +27,8 @@ const titles = {
 };
 
 /**
- * `memory.needed` for the first of each set of equal machines in that month, `memory.process` for each process with a
- * limit, and `memory.machineUse` for each shared machine.
+ * Returns `memory.needed` for the first of each set of equal machines in `month`, `memory.process` for each process
+ * with a limit, and `memory.machineUse` for each shared machine.
  */
 export function memoryFigures(context: FigureContext, month: number): Figure[] {
   const budgets = memoryBudgetsOf(context.cluster, month);

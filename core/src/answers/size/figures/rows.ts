@@ -1,4 +1,4 @@
-/** Which formulas are printed, under which names. */
+/** Lists the formulas that are printed as figures, with their names. */
 
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Figure } from '../../../model/results/size-result';
@@ -10,9 +10,9 @@ import { type FigureContext, figure } from './figure';
 interface FigureRow {
   readonly name: string;
   readonly formula: string;
-  /** `cluster`, or the component of which it is one node's. */
+  /** `cluster`, or a component if the figure is for one node of that component. */
   readonly scope: string;
-  /** Without it the figure would say nothing. */
+  /** The input without which the figure is meaningless and is left out. */
   readonly needs?: 'data' | 'queries' | 'tiflash' | 'backups' | 'backup-price';
 }
 
@@ -102,7 +102,7 @@ const totals: readonly FigureRow[] = [
   { name: 'failures.overlapping', formula: 'failures_overlapping', scope: 'cluster' },
 ];
 
-/** Shares of a limit; the largest is the bottleneck. */
+/** The uses, each as a fraction of its limit. The largest use is the bottleneck. */
 const uses: readonly FigureRow[] = [
   { name: 'tikv.diskUse', formula: 'tikv_disk_use', scope: 'tikv', needs: 'data' },
   { name: 'tikv.cpuUse', formula: 'tikv_cpu_use', scope: 'tikv', needs: 'queries' },
@@ -133,7 +133,7 @@ export const figureRows: readonly FigureRow[] = [
   ...backups,
 ];
 
-/** The figures of one profile; `suffix` is put behind their names. */
+/** Returns the figures of one profile, with `suffix` appended to their names. */
 export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string): Figure[] {
   const rows = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
   const usable = usableFigure(context, sheet, suffix);
@@ -141,7 +141,7 @@ export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string):
   return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
 }
 
-/** None where the files do not give what the figure needs. */
+/** Returns the figure of a row, or an empty list if the files lack what the figure needs. */
 export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
   if (!isKnown(row, context, sheet)) return [];
   const derivation = sheet.derivation(row.formula, context.language);

@@ -1,4 +1,4 @@
-/** The parts of the space budgets as figures, so that `--explain` derives them. */
+/** Turns the parts of the space budgets into figures, so that `--explain` can derive them. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Template, tr } from '../../../base/messages/message';
@@ -16,7 +16,7 @@ const totals = {
   s3: tr('Space needed in S3 at the horizon'),
 };
 
-/** `disk.needed`, `disk.repair`, `s3.data` and so on. Of the disks with the same components, the fullest stands for all. */
+/** Returns `disk.needed`, `disk.repair`, `s3.data` and so on. Among disks with the same components, the fullest is used. */
 export function spaceFigures(context: FigureContext, month: number): Figure[] {
   const known = spaceBudgetsOf(context.cluster, month).filter(({ parts }) => parts.length > 0);
   const fill = ({ neededBytes, totalBytes }: SpaceBudget) => neededBytes.mid / (totalBytes ?? 1);

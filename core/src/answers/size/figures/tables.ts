@@ -1,4 +1,4 @@
-/** The printed figures of each table of the plan: keys, Regions and hot spots. */
+/** The expression that is shown for the number of Regions of a table. */
 import { type Template, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Figure } from '../../../model/results/size-result';
@@ -32,7 +32,7 @@ const kinds = {
   },
 } as const satisfies Readonly<Record<string, { title: Template; unit: string; how: string }>>;
 
-/** Their scope is `table=NAME`. */
+/** Returns the keys, Regions and hot-spot share of each table in the plan. The scope of each figure is `table=NAME`. */
 export function tableFigures(context: FigureContext): Figure[] {
   const { tables } = context.subject.workload;
   const hot = new Map(hotTables(tables).map(({ table, share }) => [table, share]));

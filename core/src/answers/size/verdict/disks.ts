@@ -1,4 +1,4 @@
-/** What the space budgets add to the verdict of `size`: the size that an unknown disk needs, and a disk that is too small. */
+/** Adds the space budgets to the verdict of `size`: the size that an unknown disk needs, and disks that are too small. */
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -28,13 +28,13 @@ const messages = {
 
 export interface DiskOrder {
   readonly component: Component;
-  /** Enough for each of its nodes whose disk is unknown. Rounded up to three digits. */
+  /** A size that is enough for each node of the component whose disk is unknown, rounded up to three digits. */
   readonly bytes: number;
-  /** The node that needs most. Undefined where all need the same. */
+  /** The node that needs the most. Undefined if the order applies to every node of the component. */
   readonly scope: string | undefined;
 }
 
-/** The disks that the nodes of TiKV and TiFlash need in `month`, where no file gives their size. */
+/** Returns the disks that the nodes of TiKV and TiFlash need in `month`, if no file gives their size. */
 export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
   const { subject } = cluster.demand;
   const unknown = spaceBudgetsOf(cluster, month).filter(
@@ -55,7 +55,7 @@ export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
   });
 }
 
-/** `Each store needs a disk of at least 2.2 TB`, for each of these orders. */
+/** Returns a message like `Each store needs a disk of at least 2.2 TB` for each order of disks. */
 export function diskOrderMessages(cluster: Description, month: number): Message[] {
   return diskOrdersOf(cluster, month).map(({ component, bytes, scope }) => {
     const size = printBytes(bytes);
@@ -65,7 +65,7 @@ export function diskOrderMessages(cluster: Description, month: number): Message[
   });
 }
 
-/** The condition `disks`. It leaves out the disks of the components in `ordered`, whose new nodes bring the space. */
+/** Returns the condition `disks`. It skips the components in `ordered`, because their new nodes add the space. */
 export function diskCheck(cluster: Description, horizon: number, ordered: readonly Component[]): Check {
   const [unknown] = diskOrderMessages(cluster, horizon);
   const small = tooSmall(cluster, horizon, ordered);
@@ -76,7 +76,7 @@ export function diskCheck(cluster: Description, horizon: number, ordered: readon
   };
 }
 
-/** How to state the disks that are unknown. */
+/** Returns a note on how to state the unknown disks in the plan. */
 export function unknownDiskNotes(cluster: Description, horizon: number): Message[] {
   const keys = missingKeys(cluster, horizon);
   return keys.length === 0 ? [] : [message(messages.ask, { keys: keys.join(', ') })];
@@ -108,7 +108,7 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
   return { ...found, amount: leastBytes / (totalBytes || 1) };
 }
 
-/** Names the first TiFlash node that cannot use all its disks because the first one is small. More nodes would not help it. */
+/** Returns a note on the first TiFlash node whose small first disk limits its capacity. More nodes would not help it. */
 export function smallFirstDiskNotes({ instances }: Cluster): Message[] {
   const node = instances.find(({ resources }) => resources.smallFirstDisk !== undefined);
   const { smallFirstDisk: disk, diskBytes } = node?.resources ?? {};

@@ -1,4 +1,4 @@
-/** What the losses of the plan add to the verdict of `size`. */
+/** Adds the losses that the plan must survive to the verdict of `size`. */
 
 import { fewest } from '../../../base/collections/fewest';
 import { message, tr } from '../../../base/messages/message';
@@ -20,16 +20,19 @@ const messages = {
   },
 };
 
-/** An order that is as bad makes the headline, because it says what to do. */
+/** The weight of these conditions. It is low, because an equally bad order makes a more useful headline. */
 const weight = -1;
 
-/** Returns the conditions of `survive` for the losses that the plan wants to survive. `repair` also looks `horizon` months ahead. */
+/**
+ * Returns the conditions of `survive` for the losses that the plan must survive. `repair` also looks `horizon` months
+ * ahead.
+ */
 export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
   const levels = wantedLosses(cluster, 'sample');
   if (levels.length === 0) return [];
   return levelChecks(cluster, levels).map(({ what, trouble: today, rests = [] }) => {
     const found = today ?? (what === 'repair' ? laterRepair(cluster, levels, horizon) : undefined);
-    // The line of assumptions is left to those about the workload and the hardware.
+    // Drop the clauses, so that the line of assumptions mentions only the workload and the hardware.
     return { what, trouble: found && { ...found, weight }, rests: rests.map(({ sources }) => ({ sources })) };
   });
 }

@@ -19,10 +19,10 @@ const messages = {
   formula: tr('the plan’s formula'),
 };
 
-/** Nodes to add in one month. */
+/** The nodes of one component to add in one month. */
 export type Step = Omit<Addition, 'sentence' | 'costPerMonth'>;
 
-/** Each order as one step, in the month from which the nodes are too few. The earliest first. */
+/** Returns each order as one step, in the first month in which the nodes are too few. The earliest step comes first. */
 export function wholeSteps(orders: readonly Order[]): Step[] {
   return orders
     .flatMap(({ component, present, count: { mid }, short }) =>
@@ -31,7 +31,7 @@ export function wholeSteps(orders: readonly Order[]): Step[] {
     .sort((a, b) => a.month - b.month);
 }
 
-/** Returns the wordings of the earliest of the `steps`, the fullest first. A reason is given only where there is just one. */
+/** Returns headlines for the earliest of the `steps`, longest first. A reason is given only if there is exactly one. */
 export function orderHeadlines(short: readonly Order[], steps: readonly Step[]): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
@@ -49,7 +49,7 @@ export function orderHeadlines(short: readonly Order[], steps: readonly Step[]):
   const bare = message(messages.bare, { order: start(messages.named) });
   const [reasons, otherReason] = withoutRepeats(due.map((order) => message(reasonOf(order))));
   if (reasons === undefined || otherReason !== undefined) return [bare];
-  // A total is named only where it is the one that the table has.
+  // Name a total only if it equals the total in the table of needs.
   const isWhole = short.length === 1 && first.count === short[0]?.count.mid;
   const orders = [...(isWhole ? [start(messages.total)] : []), bare];
   const limited = message(messages.limited, { reasons });

@@ -1,4 +1,4 @@
-/** Whether the nodes that serve are enough without those that are down or leaving. */
+/** Decides whether the nodes in service are enough without the nodes that are down or leaving. */
 
 import { fewest } from '../../../base/collections/fewest';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -28,7 +28,7 @@ const messages = {
 
 type Counted = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
 
-/** The order with its nodes that are out of service, if it has any. */
+/** Returns the order with `outOfService` set, if the component has nodes that are out of service. */
 export function withOutOfService<Order extends Counted>(
   order: Order,
   cluster: Description,
@@ -39,7 +39,7 @@ export function withOutOfService<Order extends Counted>(
   const out = outOfService(cluster).filter((node) => componentOf(node) === component);
   const [count, down] = [out.length, out.filter((node) => absentNodes(cluster).silent.has(node)).length];
   if (count === 0) return order;
-  // The judge counts neither PD, whose quorum decides, nor monitoring, which takes no load.
+  // The capacity model counts neither PD, which is sized by its quorum, nor monitoring, which takes no load.
   const lacks = (month: number) =>
     component === 'pd'
       ? present - count < order.count.mid
@@ -47,13 +47,13 @@ export function withOutOfService<Order extends Counted>(
   return { ...order, outOfService: { count, down, month: fewest(lacks, 0, horizon) ?? null } };
 }
 
-/** The mark of the verdict, the table and the lens. A store that only leaves is no trouble where the others are enough. */
+/** Returns the mark for the verdict, the table and the lens. A leaving store is fine if the other stores are enough. */
 export function serviceStatus({ down, month }: OutOfService): Exclude<OutcomeStatus, 'unknown'> {
   if (month === 0) return 'failed';
   return month !== null || down > 0 ? 'warning' : 'ok';
 }
 
-/** The nodes that must return first, and by when. Undefined where the others are enough until the horizon. */
+/** Returns the nodes that must come back first, and by when. Undefined if the others are enough until the horizon. */
 export function replacement(orders: readonly Counted[]): { month: number; sentence: Message } | undefined {
   const month = Math.min(...orders.flatMap((order) => order.outOfService?.month ?? []));
   const due = orders.filter((order) => order.outOfService?.month === month);
@@ -62,7 +62,7 @@ export function replacement(orders: readonly Counted[]): { month: number; senten
   return { month, sentence: message(month === 0 ? messages.now : messages.later, args) };
 }
 
-/** The condition `states`. */
+/** Returns the condition `states`, if nodes that are out of service cause a warning or a failure. */
 export function stateChecks(orders: readonly Counted[]): Check[] {
   const having = (status: OutcomeStatus) =>
     orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);
