@@ -54,7 +54,7 @@ const messages = {
 
 type Note = (template: Template, args?: Arguments) => void;
 
-/** Everything that the answer takes for granted, a sentence each. */
+/** Returns everything that the answer of `survive` assumes, one sentence each. */
 export function assumptionsOf(models: SurvivalModels): Message[] {
   const lines: Message[] = [];
   const note: Note = (template, args) => lines.push(message(template, args));
@@ -114,7 +114,7 @@ function noteLabels(model: SurvivalModel, note: Note): void {
   }
 }
 
-/** Two values that are one place to PD's score and two to its isolation level. */
+/** Returns true if two label values are one location for PD's score but two locations for its isolation level. */
 function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   const tuples = locations.values.map((values) => JSON.stringify(values.slice(0, isolationIndex + 1)));
   const folded = new Set(tuples.map((tuple) => tuple.toLowerCase()));
@@ -127,7 +127,7 @@ function noteLocations({ where, levels }: SurvivalModel, note: Note): void {
     for (const { level, domains } of levels) {
       const unknown = [...new Set(domains.flatMap(({ perhaps }) => perhaps[kind]))].sort((a, b) => a - b);
       const names = unknown.flatMap((index) => where[kind][index]?.name ?? []);
-      // Who stands in no known zone stands in no known rack either.
+      // A node in an unknown zone is also in an unknown rack, so it is reported only once.
       if (unknown.length === 0 || stated.has(names.join())) continue;
       stated.add(names.join());
       note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names: listed(names), level });

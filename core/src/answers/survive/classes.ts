@@ -2,20 +2,20 @@ import { append } from '../../base/collections/maps';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Equivalence, Footing } from '../judge/equivalence';
 
-/** Equivalent failures: one stands for all. */
+/** A class of equivalent failures. One example represents all of them. */
 export interface FailureClass {
   readonly example: readonly FailureDomain[];
   readonly count: number;
-  /** The failures one by one; kept only where they are to be listed. */
+  /** The individual failures. They are kept only if they are to be listed. */
   readonly members: readonly (readonly FailureDomain[])[];
-  /** The example and some more of them, to be counted together where shares come of a sample. */
+  /** The example and some more failures of the class, over which a sample of Regions is averaged. */
   readonly alike: readonly (readonly FailureDomain[])[];
 }
 
-/** Failures of a class that are counted together. */
+/** The maximum number of failures of a class over which a sample is averaged. */
 const alikeMax = 128;
 
-/** Counts failures by their keys. */
+/** Groups and counts failures by their keys. */
 export class Classes {
   private readonly byKey = new Map<
     number | string,
@@ -24,7 +24,7 @@ export class Classes {
 
   constructor(private readonly keepMembers: boolean) {}
 
-  /** Adds `count` failures like the one of `a`, or of `a` and `b`. */
+  /** Adds `count` failures that are equivalent to the failure of `a`, or of `a` and `b`. */
   put(key: number | string, a: Footing, b: Footing | undefined, count: number): void {
     const known = this.byKey.get(key);
     if (known === undefined) {
@@ -44,7 +44,7 @@ export class Classes {
     if (known.alike.length < alikeMax) known.alike.push(failed);
   }
 
-  /** One more example of a class whose failures were counted. */
+  /** Adds another example to a class without changing its count. */
   putAlike(key: number, a: Footing, b: Footing): void {
     const known = this.byKey.get(key);
     if (known !== undefined && known.alike.length < alikeMax) known.alike.push(domainsOf(a, b));
@@ -59,7 +59,7 @@ function domainsOf(a: Footing, b: Footing | undefined): FailureDomain[] {
   return b === undefined ? [a.domain] : [a.domain, b.domain];
 }
 
-/** Puts every pair by itself. */
+/** Adds every pair of domains to `classes` individually. */
 export function everyPair(footings: readonly Footing[], equivalence: Equivalence, classes: Classes): void {
   footings.forEach((a, index) => {
     for (let other = index + 1; other < footings.length; other++) {
@@ -69,19 +69,19 @@ export function everyPair(footings: readonly Footing[], equivalence: Equivalence
   });
 }
 
-/** Domains of one key that stand side by side: each in a part of its own of the same place. */
+/** The domains with one key inside one enclosing node of the placement tree, grouped by the part that holds them. */
 interface Row {
   readonly path: readonly number[];
   readonly byPart: Map<number, Footing[]>;
-  /** It has stores of unknown place, which fall with other domains too: nothing is beside it. */
+  /** True if the domain has stores of unknown location. These also fail with other domains, so it forms its own row. */
   readonly isLone: boolean;
   count: number;
 }
 
 /**
- * Puts the pairs of a level without looking at each: ten thousand Pods have fifty million. Domains of equal
- * keys in different parts of one place are all alike to any domain elsewhere, so that such pairs are
- * multiplied; those in one part are looked at one by one.
+ * Adds the pairs of a level without examining each, because ten thousand Pods have fifty million pairs. Domains with
+ * equal keys in different parts of one location look the same to any domain elsewhere, so those pairs are counted by
+ * multiplication. Pairs within one part are examined individually.
  */
 export function countPairs(footings: readonly Footing[], equivalence: Equivalence, classes: Classes): void {
   const rows = rowsOf(footings);
@@ -108,13 +108,10 @@ function rowsOf(footings: readonly Footing[]): Row[] {
   return [...rows.values()];
 }
 
-/**
- * Above so many parts a place has rows of its own; below, its domains stand in the row of the place around
- * it.
- */
+/** The number of parts from which a location has its own rows. With fewer, its domains join the enclosing location's row. */
 const partsMin = 16;
 
-/** A place of which one part holds the whole domain, and that part. */
+/** Returns the path of a location in which one part contains the whole domain, and that part. */
 function enclosingDomain(
   { chain, parts, partsThere }: Footing,
   index: number,
@@ -122,7 +119,7 @@ function enclosingDomain(
   const [only, second] = parts;
   if (only !== undefined && second === undefined && partsThere >= partsMin)
     return { path: chain, part: only };
-  // Without a store it stands nowhere, and beside everything.
+  // A domain without a store has no location, so it gets a unique part.
   return { path: chain.slice(0, -1), part: chain.at(-1) ?? -1 - index };
 }
 
@@ -157,7 +154,7 @@ function countAcross(one: Row, other: Row, equivalence: Equivalence, classes: Cl
   for (const [a, b] of moreApart(one, other)) classes.putAlike(key, a, b);
 }
 
-/** Some more pairs of the two rows that have no part in common. */
+/** Returns more pairs of domains, one from each row, that have no part in common. */
 function moreApart(one: Row, other: Row): (readonly [Footing, Footing])[] {
   if (one.isLone || other.isLone) return [];
   const others = [...other.byPart].slice(1, alikeMax);
@@ -168,7 +165,7 @@ function moreApart(one: Row, other: Row): (readonly [Footing, Footing])[] {
   });
 }
 
-/** Domains of two rows that have stores in one part, or may have. */
+/** Returns the domains of two rows that have, or may have, stores in the same part. */
 function sharedParts(one: Row, other: Row): (readonly [readonly Footing[], readonly Footing[]])[] {
   if (one.path.length > other.path.length) {
     return sharedParts(other, one).map(([others, there]) => [there, others]);
@@ -187,7 +184,7 @@ function sharedParts(one: Row, other: Row): (readonly [readonly Footing[], reado
   });
 }
 
-/** Two domains, one of each row, that have no part in common; of two parts of each, some pair has none. */
+/** Returns one domain of each row such that they share no part. Trying two parts of each row is enough. */
 function firstApart(one: Row, other: Row): readonly [Footing, Footing] | undefined {
   for (const [part, [a]] of [...one.byPart].slice(0, 2)) {
     for (const [otherPart, [b]] of [...other.byPart].slice(0, 2)) {

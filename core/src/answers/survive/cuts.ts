@@ -7,9 +7,9 @@ import { Classes, type FailureClass } from './classes';
 import type { JudgedClass } from './matrix';
 
 /**
- * The smallest sets of domains, up to pairs, whose failure leaves Regions without a quorum or stops the
- * service: single domains, then pairs, also of two levels, of which neither member is a cut by itself and
- * neither holds the other; in steps of some milliseconds. Single stores are left to the matrix: a machine is what fails.
+ * Returns the cuts: the minimal sets of one or two domains whose failure breaks a quorum or stops the service. A pair
+ * may span two levels, but neither member may be a cut by itself or contain the other. Single stores are left to the
+ * matrix, because what fails is a machine. Yields every few milliseconds.
  */
 export function* cutsOf(
   model: SurvivalModel,
@@ -55,7 +55,7 @@ function cut(
   return { domains: example.map(({ path }) => path), count, unavailable, lost, service };
 }
 
-/** Classes of pairs of one domain of each level that have nothing in common. */
+/** Returns the classes of disjoint pairs with one domain from each of two levels. */
 function crossPairs(
   { equivalence }: SurvivalModel,
   coarse: FailureLevel,

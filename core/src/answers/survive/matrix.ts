@@ -12,13 +12,13 @@ import type { SurvivalModel } from '../judge/model';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
 
 export interface MatrixOptions {
-  /** Lists every failure by itself instead of one for each class of equivalent ones. */
+  /** True to list every failure, instead of one for each class of equivalent failures. */
   readonly all?: boolean;
-  /** Keeps the worst so many of each level. */
+  /** The number of worst failures to keep for each level. */
   readonly top?: number;
 }
 
-/** One failure judged: everything but its name and how many others are like it. */
+/** The result for one failure, without its name and the number of equivalent failures. */
 export type Judgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
 
 /** Equivalent failures, judged together. */
@@ -31,7 +31,7 @@ export type Judge = (
   alike: readonly (readonly FailureDomain[])[],
 ) => Judgement;
 
-/** The classes of the single domains of a level and of its pairs, worst first; in steps of some milliseconds. */
+/** Judges the single domains and the pairs of a level, and returns their classes worst first. Yields every few ms. */
 export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
@@ -60,10 +60,10 @@ function* judged(classes: readonly FailureClass[], judge: Judge): Generator<void
   return found.sort(worstFirst);
 }
 
-/** The shares of a failure where they are counted, as a text: failures are alike only if these are equal too. */
+/** Returns the counted fractions of a failure as text. Failures are equivalent only if these texts are equal too. */
 type Count = (failed: readonly FailureDomain[]) => string;
 
-/** Larger levels have too many pairs to count each: one of those that are alike by their places stands for all. */
+/** The maximum number of domains for which every pair is counted. Above it, one pair represents all equivalent pairs. */
 export const countedMax = 300;
 
 function* countedClasses(
@@ -86,7 +86,7 @@ function* countedClasses(
   return [...singles.all(), ...pairs.all()];
 }
 
-/** What is printed of a level: classes, or their members one by one. */
+/** Returns the result for a level, with either the classes or their individual members. */
 export function levelResult(
   { level, domains, ofPods }: FailureLevel,
   classes: readonly JudgedClass[],
@@ -113,7 +113,7 @@ function resultOf(
   return { domains: failed.map(({ path }) => path), count, ...judgement };
 }
 
-/** Single domains before pairs; then what takes more data, more service, more of the cluster. */
+/** Sorts single domains before pairs, and then by the loss of data, of service and of capacity. */
 function worstFirst(one: JudgedClass, other: JudgedClass): number {
   const [a, b] = [one.judgement, other.judgement];
   return (
@@ -133,8 +133,8 @@ function outage({ service }: Judgement): number {
 }
 
 /**
- * Every domain, machine and process by itself, and S3, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of
- * some milliseconds.
+ * Judges the loss of each domain, machine and process alone, and of S3, for a drawing in which each can be selected.
+ * Equivalent losses are judged once. Yields every few milliseconds.
  */
 export function* judgingAlone(
   { cluster, levels, where, equivalence }: SurvivalModel,

@@ -1,4 +1,4 @@
-/** What to add to the files where `survive` does not know a location. */
+/** Suggests what to add to the files if `survive` lacks a location. */
 
 import { roleName } from '../../base/facts/roles';
 import { message, tr } from '../../base/messages/message';
@@ -24,7 +24,7 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-/** One step for the coarsest level that lacks something; none where all locations are known. */
+/** Returns one step for the coarsest level with unknown locations, or no step if all locations are known. */
 export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
   if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
   const steps = levels.flatMap(({ level, domains }) => {
@@ -42,7 +42,7 @@ export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<Ne
   return [...steps, ...(lacksPd ? [{ title: message(messages.pd), commands: [] }] : [])].slice(0, 1);
 }
 
-/** The names of the zones place only those Pods that the manifest spreads evenly. */
+/** Returns the step that locates Pods. The names of the zones help only for Pods that the manifest spreads evenly. */
 function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   const commands = ['kubectl get nodes --show-labels'];
   const { cluster } = demand.subject;

@@ -1,4 +1,4 @@
-/** The verdict of `survive`: the single losses of each level, in its own words. `size` and `check` report the same losses. */
+/** Builds the verdict of `survive` from the single losses of each level. `size` and `check` report the same losses. */
 
 import { spareMembers } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
@@ -77,12 +77,12 @@ const messages = {
   spread: tr('{role} is in 2 {level}s'),
 };
 
-/** The verdict on a cluster whose failures cannot be worked out. */
+/** Returns the verdict on a cluster whose failures cannot be computed. */
 export function unknownOutcome(): Unrendered<AnswerOutcome> {
   return verdictOf([{ what: 'quorums', trouble: trouble('unknown', message(messages.noAnswer)) }], []);
 }
 
-/** Judges the level of `--require` or of `objectives.survive`, or else the coarsest one, and all finer levels. */
+/** Judges the level of `--require` or of `objectives.survive`, or else the coarsest level, and all finer levels. */
 export function* surviveOutcome(
   models: Models | undefined,
   safety: Unrendered<Safety> | undefined,
@@ -112,7 +112,7 @@ export function* surviveOutcome(
   return verdictOf([...checks, ...asked], [message(messages.survives, { level })]);
 }
 
-/** Returns the conditions for the losses of these levels. A failure is named by the finest level, as that is the likeliest. */
+/** Returns the conditions for the losses of these levels. The finest failing level, being likeliest, gives the headline. */
 export function levelChecks(cluster: Description, levels: readonly LossLevel[]): Check[] {
   return lossChecks(
     cluster,
@@ -139,7 +139,7 @@ export function lossName(cluster: Description, { level, ofPods }: FailureLevel):
   return survivalWanted(cluster).unit === 'machine' && arePodsApart(cluster) ? 'Node' : 'Pod';
 }
 
-/** Returns headlines that begin with the nodes that are down already, where one more loss breaks their quorum. */
+/** Returns headlines that begin with the nodes that are already down, if one more loss breaks their quorum. */
 function onTopOfOutage(
   cluster: Description,
   { cause, amount }: Breach,
@@ -184,7 +184,7 @@ function harm(
   }
 }
 
-/** Returns the headlines that say on what the survival depends. */
+/** Returns the headlines that say what the survival depends on. */
 function doubts(
   { nodes }: Description,
   { cause }: Breach,

@@ -1,4 +1,4 @@
-/** What an answer takes for granted of where the copies are, a sentence each. */
+/** Lists what an answer assumes about the placement of the copies, one sentence each. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
@@ -45,7 +45,7 @@ const messages = {
   placed: tr('Only {placed} of {replicas} copies of a Region have a place, even without a failure.'),
 };
 
-/** Says where the copies of one class of data are taken to be: counted from a dump or a sample, or expected. */
+/** Returns how the placement of one class of data is obtained: counted from a dump or a sample, or by formula. */
 export function placementAssumptions(model: SurvivalModel): Message[] {
   const { cluster, parts, copysets, down, where, levels, nowhere } = model;
   if (where.stores.length === 0) return [];

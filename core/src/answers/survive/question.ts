@@ -1,4 +1,4 @@
-/** "Is it safe now?": what is gone already and what else may fail, read against a cluster. */
+/** Resolves the question "Is it safe now?" against a cluster: what is already down, and what else may fail. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -13,9 +13,9 @@ import { isBucket } from '../../model/results/bucket';
 import { levelWord } from '../../model/results/names';
 
 export interface SafetyRequest {
-  /** Failure domains that are gone, just now: none of their copies has been rebuilt. */
+  /** The failure domains that have just failed. None of their copies has been rebuilt. */
   readonly down?: readonly string[];
-  /** The level of which any one domain must be able to fail; single machines by default. */
+  /** The level on which any one domain must be able to fail. The default is single machines. */
   readonly require?: string;
 }
 
@@ -23,7 +23,7 @@ export interface SafetyQuestion {
   readonly down: readonly FailedDomain[];
   readonly level: string;
   readonly domains: readonly FailureDomain[];
-  /** The files do not say what fails together on this level: `domains` are Pods, or none. */
+  /** True if the files do not say what fails together on this level. `domains` are then Pods, or empty. */
   readonly isUnknown: boolean;
 }
 
@@ -33,7 +33,7 @@ const noNode = tr(
 
 const noLevel = tr('This cluster has no level “{level}”. Available: {known}.');
 
-/** Refuses a domain or a level that the cluster does not have, and names those that it has. */
+/** Resolves a request. If the cluster lacks a domain or level, it returns a problem that lists the available ones. */
 export function safetyQuestion(
   cluster: Description,
   { down = [], require: wanted = 'machine' }: SafetyRequest,
@@ -54,7 +54,7 @@ export function safetyQuestion(
   return { ok: false, problem: message(noLevel, { level: wanted, known }) };
 }
 
-/** The first of a name counts. */
+/** Returns the levels that a request may name. If two have the same name, the first is used. */
 function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
   const where = whereabouts(cluster.nodes);
   const levels = failureLevels(cluster.levels, where);
@@ -63,7 +63,7 @@ function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
   return [
     ...levels.map(({ level, domains, isMachine }) => ({
       level,
-      // A host label does not name the machines without a store, and may split one machine in two.
+      // A host label omits the machines without a store and may split one machine in two, so the machines are added.
       domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
       isUnknown: isMachine && mayShareNodes,
     })),

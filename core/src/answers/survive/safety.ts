@@ -1,4 +1,4 @@
-/** Whether any one more domain of a level may fail now, for every class of data. */
+/** Decides whether any one more domain of a level may fail now, for every class of data. */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -32,33 +32,33 @@ const messages = {
   missing: tr('the files lack {missing}'),
 };
 
-/** Why a failure is not survived for certain. */
+/** A reason why a failure is not, or may not be, survived. */
 interface Trouble {
   readonly isCertain: boolean;
   readonly why: Message;
   readonly kind: 'quorum' | 'service' | 'overload';
-  /** The worst is told. */
+  /** The severity. The trouble with the highest weight is reported. */
   readonly weight: number;
-  /** Paths of the domains that cause it; none where it is there already. */
+  /** The paths of the domains whose loss causes the trouble. Empty if the trouble already exists. */
   readonly paths: readonly string[];
 }
 
 /** The answer to a question of safety, with its reasons. */
 export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
-  /** Why it is not safe, or not known. */
+  /** The reason why the answer is unsafe or unknown. */
   readonly why?: Message;
-  /** Of an unknown answer that the zones by subnet decide. It only words the answer. */
+  /** The likely outcome of an unknown answer if the zones follow the subnets. It changes only the wording. */
   readonly likely?: Likely | undefined;
-  /** The worst first. */
+  /** The troubles, worst first. */
   readonly troubles: readonly Trouble[];
-  /** The files do not say enough to try every failure. */
+  /** True if the files do not say enough to try every failure. */
   readonly isPartial: boolean;
-  /** One domain of each kind. */
+  /** The path of one domain from each class of equivalent domains. */
   readonly examples: readonly string[];
   readonly notes: readonly Message[];
 }
 
-/** Judges each domain of the question, in steps of some milliseconds. */
+/** Judges each domain of the question, yielding every few milliseconds. */
 export function* judgingSafety(models: Models, question: SafetyQuestion): Generator<void, SafetyJudgement> {
   const losses = yield* judgingLosses(models, question.domains);
   const examples = losses.map(({ domains: [example] }) => example.path);
@@ -94,7 +94,7 @@ export function* judgingSafety(models: Models, question: SafetyQuestion): Genera
   return { ...found, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
 }
 
-/** For a cluster whose failures are not worked out. */
+/** Returns the judgement for a cluster whose failures cannot be computed. */
 export function unknownSafety(why: Message): SafetyJudgement {
   return {
     answer: 'unknown',
@@ -108,7 +108,7 @@ export function unknownSafety(why: Message): SafetyJudgement {
   };
 }
 
-/** The judgement as the JSON of `survive`. */
+/** Converts a judgement to the JSON of `survive`. */
 export function safetyOf(
   { answer, why, troubles, notes, unsafe, unknown }: SafetyJudgement,
   { level, down }: SafetyQuestion,
@@ -132,7 +132,7 @@ function gapIn(
   return condition && message(messages.onlyIf, { condition });
 }
 
-/** What was given, and the nodes that the files show as down. */
+/** Returns a message that names the domains given as down, and the nodes that the files show as down. */
 function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Message[] {
   const given = new Set(question.down.flatMap(({ nodes }) => nodes));
   const dumped = [...absentNodes(cluster).silent].filter((node) => !given.has(node));
@@ -143,13 +143,13 @@ function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Mess
   return names.length === 0 ? [] : [message(messages.down, { names: listOf(names) })];
 }
 
-/** Returns the worst breach of a loss that makes it unsafe, or may. A warning does not. */
+/** Returns the worst breach of a loss that makes it unsafe or may do so. Warnings are ignored. */
 function troubleOf(
   model: SurvivalModel,
   { domains, after }: { domains: readonly FailureDomain[]; after: AfterLoss },
 ): Trouble[] {
   const { cluster } = model;
-  // `gapIn` reports labels that were not seen, and the answer's notes report unknown cores.
+  // `gapIn` reports unknown labels, and the answer's notes report unknown cores.
   const breaches = breachesOf(cluster, { ...after, quorums: { ...after.quorums, onlyIf: undefined } }).filter(
     ({ status, what, cause }) =>
       status !== 'warning' &&

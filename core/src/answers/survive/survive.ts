@@ -37,7 +37,7 @@ import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './
 
 export interface SurviveOptions extends MatrixOptions {
   readonly language: Language;
-  /** Answers for every place and process by itself, too. */
+  /** True to also judge the loss of every single location and process. */
   readonly alone?: boolean;
 }
 
@@ -49,12 +49,12 @@ const messages = {
   ),
 };
 
-/** Cuts that are told where no other number is asked for: the worst of each kind come first. */
+/** The default number of cuts to report. The worst cuts of each size come first. */
 const cutsMax = 20;
 
 /**
- * Works out what the loss of each failure domain, of each pair and of the smallest cuts does to the data, the service and the
- * repair. Data under policies or placement rules of its own gets a separate answer. Some steps yield the share that is done.
+ * Computes the effect on data, service and repair of losing each failure domain, each pair and the smallest cuts.
+ * Data under its own policies or placement rules gets a separate answer. Some yields carry the fraction that is done.
  */
 export function* surviving(
   cluster: Description,
@@ -67,7 +67,7 @@ export function* surviving(
   return rendered<SurviveResult>({ ...result, ...first }, options.language);
 }
 
-/** The outcome of `surviving`, which single failures decide. It takes a fraction of the time. */
+/** Returns only the outcome of `surviving`. Single failures decide it, so it takes a fraction of the time. */
 export function* survivalOutcome(
   cluster: Description,
   language: Language,
@@ -128,7 +128,7 @@ function* judgingFailures(
   };
 }
 
-/** The answer to one question of safety, without the failures of all levels. */
+/** Answers one question of safety, without judging the failures of all levels. */
 export function* answeringSafety(
   cluster: Description,
   question: SafetyQuestion,
@@ -136,7 +136,7 @@ export function* answeringSafety(
   return safetyOf(yield* examiningSafety(cluster, question), question);
 }
 
-/** The same with its reasons. */
+/** Answers one question of safety, and returns the reasons too. */
 export function* examiningSafety(
   cluster: Description,
   question: SafetyQuestion,
@@ -156,12 +156,12 @@ function* judgingModels(
   return models === undefined ? unknownSafety(refusal(all.main)) : yield* judgingSafety(models, question);
 }
 
-/** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
+/** The fractions of the run time after the layout of the Regions and after all levels, measured on 1,000 stores. */
 const [settledShare, judgedShare] = [0.4, 0.9];
 
 type Answer = Pick<Unrendered<SurviveResult>, 'levels' | 'cuts' | 'alone'>;
 
-/** `whole`: the models of all data, which decide the marks of a drawing. */
+/** Judges the levels and cuts for one class of data. `whole` has the models of all data, which decide a drawing's marks. */
 function* answering(
   model: SurvivalModel,
   options: SurviveOptions,
@@ -189,7 +189,7 @@ function* answering(
   };
 }
 
-/** The figures are those of the first model's data, and the marks cover all `models`. */
+/** Returns a judge of failures. The figures are for the first model's data, and the marks cover all `models`. */
 export function judgeOf(models: Models): Judge {
   const [model] = models;
   const toResult = ({ what, status, cause, why }: Breach) => ({ what, status, cause, reason: why });

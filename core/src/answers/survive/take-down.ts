@@ -1,4 +1,4 @@
-/** Answers "Can I take this down now?" for each machine and Pod, with the judge of all other losses. */
+/** Answers "Can I take this down now?" for each machine and Pod, with the same judge as all other losses. */
 
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
@@ -23,9 +23,9 @@ import { survivalModels } from '../judge/model';
 
 export interface TakeDown {
   readonly status: OutcomeStatus;
-  /** `Yes`, `No: PD has no majority`. */
+  /** The short answer, such as `Yes` or `No. Without it, PD has no majority`. */
   readonly answer: Words;
-  /** Whole sentences: what becomes of TiCDC and monitoring, what counts as down, and what is assumed. */
+  /** Whole sentences on the effect on TiCDC and monitoring, on what counts as down, and on what is assumed. */
   readonly notes: readonly Words[];
 }
 
@@ -41,8 +41,8 @@ const messages = {
 };
 
 /**
- * Returns the answers by the ids of the nodes, in steps of some milliseconds. What the files show as down counts as failed,
- * and so do the `simulated` domains. A machine that is down gets no answer.
+ * Returns the answers by node id, yielding every few milliseconds. The nodes that the files show as down count as
+ * failed, and so do the `simulated` domains. A machine that is down gets no answer.
  */
 export function* judgingTakeDowns(
   cluster: Description,
@@ -74,7 +74,7 @@ export function* judgingTakeDowns(
     const checks = lossChecks(cluster, [{ after, survives, breaks }]);
     const guess = guessCheck(cluster, simulated, down, domains[0].stores.length > 0);
     const { status, conditions, assumes } = verdictOf([...checks, ...guess], survives);
-    // A condition has its reason in full, and a headline would be cut.
+    // Use the condition's reason, which is complete. A headline could be shortened.
     const answer = conditions.find((one) => one.status === status)?.reason ?? message(messages.yes);
     for (const { path } of domains) {
       const nodes = nodesOn.get(path) ?? [];
@@ -95,12 +95,12 @@ export function* judgingTakeDowns(
 
 /** Returns the question with its answer, and then the notes. */
 export function takeDownLines({ status, answer, notes }: TakeDown, language: Language): string[] {
-  // A second question mark would read as a slip.
+  // The mark for unknown is a question mark, which would look like a typo after the question.
   const mark = status === 'unknown' ? '' : `${statusMarks[status]} `;
   return [formatIn(language)(messages.question, { mark, answer }), ...notes];
 }
 
-/** A machine is known by its address. The zones matter only beside a zone that is down, or beside another store. */
+/** Returns an unknown condition if guessed zones matter. They matter only if a zone or another store is already down. */
 function guessCheck(
   cluster: Description,
   simulated: readonly FailedDomain[],

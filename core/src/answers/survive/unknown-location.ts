@@ -1,4 +1,4 @@
-/** What to say where the location of PD’s members or of TiDB servers is unknown. */
+/** Words the case that the location of PD members or TiDB servers is unknown. */
 
 import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -32,7 +32,7 @@ export function unknownLocation(
   });
 }
 
-/** The nodes of a role that may be in what fails. */
+/** Returns the nodes of a role that may be in the failed domains. */
 export function perhapsFailed(domains: readonly FailedDomain[], role: Role): readonly Node[] {
   return domains.flatMap(({ perhaps }) => perhaps.filter((node) => node.role === role));
 }
