@@ -1,4 +1,4 @@
-/** What is left to be wished for long after a failure, when PD's checkers have done what they can. */
+/** Computes what Regions still lack long after a failure, once PD's checkers have done what they can. */
 
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
@@ -11,15 +11,15 @@ import { blocked, type Circumstances } from '../diagnosis/want';
 
 export interface Aftermath {
   readonly census: Census;
-  /** The cluster as it is then. */
+  /** The cluster after the repair. */
   readonly cluster: Description;
-  /** Share of the Regions of which a machine has more copies than one, and had not before. */
+  /** The fraction of Regions that now have several copies on one machine, and did not before. */
   readonly together: number;
-  /** How full disks may be for all copies to find room, where the amount of data is not known. */
+  /** If the amount of data is unknown, the highest disk fill at which all copies find room. */
   readonly roomUpTo?: number;
 }
 
-/** `failed`: PD's ids of the stores. */
+/** Simulates the repair after a failure. `failed` has PD's ids of the failed stores. */
 export function aftermathOf(
   whole: Description,
   layout: Layout,
@@ -37,7 +37,7 @@ export function aftermathOf(
     for (const one of judged(world.now, world.regions, circumstances)) {
       const isMoved = one.region.peers !== layout.regions[one.region.id - 1]?.peers;
       const isShort = short.has(one.region.id);
-      // It has all its copies, one of them where it should not stay: no failure did that.
+      // A Region with all its copies, one of them on a leaving store, is not affected by the failure.
       const isWhole =
         !isShort && isOnLeaving(whole, one.region) && world.copiesOf(one.region) === one.region.peers.length;
       yield settled(isWhole ? { ...one, want: { what: 'well' } } : one, isShort, isMoved);
@@ -58,7 +58,7 @@ function isOnLeaving({ storeById }: Description, { peers }: Region): boolean {
   return peers.some(({ storeId }) => storeById.get(storeId)?.state === 'Offline');
 }
 
-/** What passes by itself has passed by then, and who got a copy anew was helped. */
+/** Returns a Region's final state. Temporary blocks have ended by then, and a Region with a new copy counts as helped. */
 function settled({ region, want }: Judged, isShort: boolean, isMoved: boolean): Judged {
   if (isShort) return { region, want: want.what === 'blocked' ? want : blocked('unexplained') };
   if (want.what === 'blocked' && !want.isTemporary) return { region, want };

@@ -1,4 +1,4 @@
-/** Next steps for states that only a dump shows. */
+/** Builds the next steps for states that only a dump shows. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -23,7 +23,7 @@ const messages = {
   ),
 };
 
-/** `leaderless` is an example of the dump's Regions without a leader. */
+/** Returns steps for paused schedulers and leaderless Regions. `leaderless` is an example Region from the dump. */
 export function dumpSteps(cluster: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
   const access = subjectOf(cluster, []);
   const steps = cluster.schedulers.paused.map((type): Unrendered<NextStep> => {
@@ -34,7 +34,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
     const store = cluster.storeById.get(id)?.store;
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
   };
-  // A Region that the user describes by its stores has the id 0, which no command takes.
+  // A Region that the user describes by its stores has the id 0, which no command accepts.
   if (leaderless?.id && leaderless.peers.every(({ storeId }) => answers(storeId))) {
     const id = String(leaderless.id);
     steps.unshift({
@@ -55,7 +55,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
   return steps;
 }
 
-/** The first Region of the dump that has a peer on the store and no leader. PD cannot move it. */
+/** Returns the first Region of the dump that has a peer on the store and no leader. PD cannot move such a Region. */
 export function leaderlessOn({ regions }: Description, storeId: number): Region | undefined {
   for (const region of regions?.all() ?? []) {
     if (region.leader === null && region.peers.some((peer) => peer.storeId === storeId)) return region;

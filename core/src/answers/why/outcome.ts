@@ -1,4 +1,4 @@
-/** The conditions of `why`'s verdict. */
+/** Builds the conditions of the verdict of `why`. */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
@@ -95,7 +95,7 @@ export function whyOutcome(
     rests: roomAssumptions(whole),
   };
   const others = losses?.filter(({ what }) => what !== 'pd') ?? [{ what: 'repair', rests: room.rests }];
-  // After a failure only the lost copies are judged. Others may wait as they did before.
+  // After a failure only the lost copies are judged. Other copies may still wait as they did before.
   const good = waits
     ? messages.waits
     : failed.size > 0 && overall !== undefined

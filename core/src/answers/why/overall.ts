@@ -1,4 +1,4 @@
-/** The Regions of the whole cluster: what PD does for them now, or has done long after a failure. */
+/** Answers for all Regions of a cluster what PD does for them now, or has done long after a failure. */
 
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -19,7 +19,7 @@ export function answerOverall(
   const origin = originOf(supposed);
   const after = aftermath(supposed);
   const found = after?.census ?? withOutageShare(supposed, origin, censusNow(supposed, origin));
-  // All Regions of a dump are looked at under their own ids.
+  // Laid-out Regions are numbered from 1, so their ids need mapping. Regions read from a dump keep their own ids.
   const isNumbered = after !== undefined || origin === 'made';
   const census = isNumbered ? withExamples(supposed, found) : found;
   const later = after === undefined ? explainer : new Explainer(after.cluster);
@@ -30,13 +30,13 @@ export function answerOverall(
   return { why, ...verdictAfter(supposed, outcome), census };
 }
 
-/** Where a failure is asked about, the few Regions that a dump lists tell nothing of the cluster. */
+/** Returns the source of the Regions. For a failure, a partial dump is not representative, so Regions are generated. */
 function originOf({ whole: { regions }, domains }: Supposed): Origin {
   if (regions?.isWhole === true) return 'whole';
   return regions === undefined || domains.length > 0 ? 'made' : 'listed';
 }
 
-/** Nothing where no store fails, or where PD stands still: then the Regions stay as they are. */
+/** Returns the state after the repair. Undefined if no store fails or PD cannot schedule, so that no Region moves. */
 function aftermath(supposed: Supposed): Aftermath | undefined {
   const { isHalted, isPdLost } = supposed.circumstances;
   if (supposed.failed.size === 0 || isHalted || isPdLost === true) return undefined;
@@ -49,7 +49,7 @@ function censusNow(supposed: Supposed, origin: Origin): Census {
   return censusOf(judged(cluster.view, regionsNow(supposed, origin), circumstances), weight);
 }
 
-/** A sample is too coarse for the Regions that lack a quorum now: they get the share that every answer gives. */
+/** Corrects the count of Regions without a quorum to the fraction that every answer gives. A sample is too coarse. */
 function withOutageShare({ outage, failed }: Supposed, origin: Origin, census: Census): Census {
   const { counts, stuck } = census;
   const leaderless = stuck.find(({ want }) => want.reason === 'no-leader');
@@ -75,7 +75,7 @@ function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void
     for (const region of whole.regions?.all() ?? []) yield supposed.after(region);
     return;
   }
-  // What was placed is told of the stores that a dump shows to be down; one that is removed may be so as well.
+  // Mark the generated peers as down on the stores that a dump shows as down. An Offline store may be down too.
   const { nowMs, config } = whole.view;
   const down = whole.stores.flatMap(({ state, store }) => {
     const isLost = state === 'Offline' && downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs;
@@ -85,7 +85,7 @@ function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void
   for (const region of supposed.layout.regions) yield supposed.after(region, silent);
 }
 
-/** The census with the dump's Region ids in its examples. A Region that is not from the dump has no id. */
+/** Returns the census with the dump's Region ids in its examples. A Region that is not from the dump has the id 0. */
 function withExamples({ whole: { regions }, layout }: Supposed, census: Census): Census {
   const idOf = ({ id, startKey }: Region): number => {
     if (regions === undefined || !layout.isDumped) return 0;

@@ -17,26 +17,26 @@ import type { Circumstances } from '../diagnosis/want';
 import { expectedOutage } from '../judge/outage';
 import { type OutageNow, outageNow } from '../judge/outage-now';
 
-/** Nothing fails, and no file shows a PD member as down. */
+/** The service if nothing fails and no file shows a PD member as down. */
 const served: Service = { pd: 'quorum', tidb: 1, ok: true };
 
-/** How long past `max-store-down-time` a failed store has been silent. */
+/** The time by which the silence of a failed store exceeds `max-store-down-time`. */
 const beyondMs = 60_000;
 
-/** The cluster that a question is about, without what is supposed to fail. */
+/** The cluster that a question is about, after the failure that the question supposes. */
 export class Supposed {
-  /** What fails has been gone for longer than `max-store-down-time`; disks are as full as Regions make them. */
+  /** The cluster with the failed stores down for longer than `max-store-down-time`, and with disk usage filled in. */
   readonly cluster: Description;
   readonly service: Service;
   readonly circumstances: Circumstances;
-  /** What is offline already, before anything is supposed. */
+  /** The outage that already exists before the supposed failure. */
   readonly outage: OutageNow | undefined;
-  /** PD's ids of the stores that fail, or that are silent already. */
+  /** PD's ids of the stores that fail or are already unreachable. */
   private readonly silent: ReadonlySet<number>;
   private laidOut: Layout | undefined;
 
   constructor(
-    /** As the files and dumps have it. */
+    /** The cluster as the files and dumps describe it. */
     readonly whole: Description,
     readonly domains: readonly FailedDomain[],
   ) {
@@ -64,7 +64,7 @@ export class Supposed {
     return this.circumstances.supposed;
   }
 
-  /** The Regions that `survive` has, made when they are asked for. */
+  /** The same Regions that `survive` uses, laid out on first use. */
   get layout(): Layout {
     this.laidOut ??= withRareOutage(
       this.whole,
@@ -74,14 +74,14 @@ export class Supposed {
     return this.laidOut;
   }
 
-  /** Whether an answer rests on Regions that no dump lists. */
+  /** True if the answer rests on generated Regions that no dump lists. */
   get hasMade(): boolean {
     return this.laidOut?.isDumped === false;
   }
 
   /**
-   * The Region as its leader reports it once the stores in `down` are gone. Without a quorum it has no leader, whatever
-   * PD's last record of it says.
+   * Returns the Region as its leader reports it once the stores in `down` have failed. Without a quorum it has no
+   * leader, whatever PD's last record says.
    */
   after(region: Region, down: ReadonlySet<number> = this.failed): Region {
     const hasQuorum = hasMajority(region, (id) => !this.silent.has(id));
@@ -94,7 +94,7 @@ export class Supposed {
   }
 }
 
-/** The cluster with the stores in `failed`, by PD's ids, down for longer than `max-store-down-time`. */
+/** Returns the cluster with the stores in `failed` (PD's ids) down for longer than `max-store-down-time`. */
 function withFailed(cluster: Description, failed: ReadonlySet<number>): Description {
   const { nowMs, config } = cluster.view;
   const lastHeartbeatMs = nowMs - config.schedule.maxStoreDownMs - beyondMs;
@@ -103,7 +103,7 @@ function withFailed(cluster: Description, failed: ReadonlySet<number>): Descript
   );
 }
 
-/** The Region with its peers on the failed stores down. Another voter leads if `hasQuorum`. */
+/** Returns the Region with its peers on the failed stores marked down. Another voter leads if `hasQuorum` is true. */
 function afterFailure(
   region: Region,
   isGone: (storeId: number) => boolean,
@@ -125,12 +125,12 @@ function afterFailure(
   };
 }
 
-/** Whether disk usage must come from the layout: no dump has it, and the amount of data is known. */
+/** Returns true if the disk usage must come from the layout: no dump has it, and the amount of data is known. */
 function isToBeFilled({ dumps, data }: Description): boolean {
   return !dumps.includes('store') && !data.isAssumed;
 }
 
-/** The cluster with each store's disk usage taken from the layout. */
+/** Returns the cluster with each store's disk usage taken from the layout. */
 function filled(cluster: Description, layout: Layout): Description {
   const world = new World(cluster, layout);
   return withFigures(cluster, ({ store }, place) => {

@@ -1,4 +1,4 @@
-/** The answer in a few sentences where something is supposed to fail. */
+/** Words the answer of `why` for a supposed failure. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
@@ -28,7 +28,7 @@ const messages = {
   nothing: tr('No Region loses a copy with {failed}, so PD has nothing to repair.'),
 };
 
-/** What came of a failure. */
+/** The state of the Regions after a failure and its repair. */
 export interface Outcome {
   readonly counts: Omit<RegionCounts, 'source'>;
   readonly blockedBy: readonly Unrendered<BlockedBy>[];
@@ -38,7 +38,7 @@ export interface Outcome {
 
 type Verdict = Unrendered<WhyResult>['verdict'];
 
-/** Quorums first, then what is repaired. */
+/** Returns the verdict after a failure. It reports lost quorums first, and then the repair. */
 export function verdictAfter(supposed: Supposed, outcome: Outcome): Verdict {
   const { counts, blockedBy } = outcome;
   const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
@@ -55,7 +55,7 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome): Verdict {
   return { ok: false, sentence: paragraph([verdict.sentence, paragraph(quorums)]) };
 }
 
-/** Without a majority of PD nothing else counts; where that is not known, the answer says how to tell it. */
+/** Replaces the verdict if PD has lost its majority. If that is unknown, it adds a sentence on how to find out. */
 export function withPd({ service, domains, whole }: Supposed, verdict: Verdict): Verdict {
   if (service.pd === 'quorum') return verdict;
   if (service.pd === 'lost') {
@@ -80,7 +80,7 @@ function repaired(
   const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
   const failed = listOf(domains.map(({ path }) => partName(path, { among: whole.nodes })));
   const share = printShare(counts.helped / Math.max(1, counts.count));
-  // Without a store that fails PD may still have other work.
+  // If no store fails, PD may still have other work, which is not due to the failure.
   const isHelped = lost.size > 0 && counts.helped > 0;
   const hasOtherWork =
     counts.helped > 0 || [...absentNodes(whole).silent].some(({ role }) => role === 'tikv');

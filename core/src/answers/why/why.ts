@@ -1,4 +1,4 @@
-/** `why`: a question about PD's decisions on one cluster, answered with the engine. */
+/** Answers `why`, a question about PD's decisions on one cluster, with the placement engine. */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -30,11 +30,11 @@ import { withPd } from './verdict';
 
 export interface WhyRequest {
   readonly language: Language;
-  /** `ADDR:PORT` or PD's id. */
+  /** The store to ask about, as `ADDR:PORT` or PD's id. */
   readonly store?: string;
-  /** An id of the dump, or a description by stores. */
+  /** The Region to ask about, as an id from the dump or as a list of its stores. */
   readonly region?: string;
-  /** Failure domains that have been gone for longer than `max-store-down-time`. */
+  /** The failure domains that are supposed to have been down for longer than `max-store-down-time`. */
   readonly fail?: string;
 }
 
@@ -51,7 +51,7 @@ const messages = {
   noStores: tr('The cluster has no store that holds Regions.'),
 };
 
-/** Beyond it the schedulers' search through Regions would take minutes. */
+/** The maximum number of Regions to index. With more, the schedulers' search would take minutes. */
 const indexedMost = 100_000;
 
 export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): Result<WhyResult> {
@@ -63,7 +63,7 @@ export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: Wh
   return answer.ok ? { ok: true, result: rendered(answer.result, request.language) } : answer;
 }
 
-/** What an answer found, as the next steps need it. */
+/** The findings of an answer from which the next steps are built. */
 type Findings = { readonly leaderless?: Region | undefined } & Pick<
   Reached,
   'noQuorum' | 'lost' | 'missing' | 'obstacles' | 'about'
@@ -140,7 +140,7 @@ class Question {
     const { why, census, ...verdict } = answerOverall(this.supposed, this.explainer, this.index());
     const findings = this.findings(census);
     const { domains, cluster } = this.supposed;
-    // After a failure only what holds copies up matters.
+    // After a failure, only the obstacles that block the lost copies matter.
     const others = domains.length > 0 ? [] : why.obstacles.flatMap((one) => namedObstacle(cluster, one));
     return this.result(
       message(messages.overall),
@@ -168,7 +168,7 @@ class Question {
     };
   }
 
-  /** The Regions of the dump by store, where they are not too many. */
+  /** Returns the dump's Regions indexed by store, or undefined if there is no dump or it has too many Regions. */
   private index(): RegionIndex | undefined {
     const { regions } = this.whole;
     if (regions === undefined) return undefined;
@@ -208,7 +208,7 @@ class Question {
     return { ok: true, result: this.withOutage(result) };
   }
 
-  /** What is offline now comes first. Its recovery replaces all other steps, unless a failure is supposed. */
+  /** Puts an ongoing outage first. Its recovery replaces all other steps, unless a failure is supposed. */
   private withOutage(plain: Unrendered<WhyResult>): Unrendered<WhyResult> {
     const result = withOutageFirst(plain, this.whole);
     const { now, overall, verdict, next } = result;
