@@ -25,8 +25,8 @@ const screenshots = 'out/screenshots';
 
 const walks = {
   journey,
-  planning,
   outcomes,
+  planning,
   palette,
   following,
   acts,

@@ -52,7 +52,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   });
   await tally.step('an edit changes the verdict, and the tab and its folds stay open', async () => {
     await page.locator('#samples').selectOption('three-zones');
-    await verdict(page, /Survives the loss of any one zone 9 stores/);
+    await verdict(page, /Survives the loss of any one zone .* of 9 TiKV/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
     await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
     await verdict(page, /one zone ✓ stays up – waits for the zone/i);
@@ -93,7 +93,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await report(page).locator('.verdict:visible').first().waitFor();
     const other = await browser.newPage({ locale: 'zh-CN' });
     await other.goto(page.url());
-    await verdict(other, /9 个 store/);
+    await verdict(other, /z3 1 个 PD · 1 个 TiDB · 3 个 TiKV/);
     assert.doesNotMatch(
       (await other.locator('.editor:visible').textContent()) ?? '',
       /isolation-level: zone/,
@@ -107,9 +107,9 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     }
     await page.getByRole('dialog').getByRole('textbox').fill('750 GB');
     await page.keyboard.press('Enter');
-    await verdict(page, /any one zone 6 stores/);
+    await verdict(page, /any one zone .* z3 1 PD · 1 TiDB · 2 TiKV/);
     await page.goBack();
-    await verdict(page, /9 stores/);
+    await verdict(page, /z3 1 PD · 1 TiDB · 3 TiKV/);
   });
   await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));

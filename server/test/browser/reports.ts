@@ -7,6 +7,7 @@ import type { Language } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
 import { report } from '#core/commands/report';
 import { simulate } from '#core/commands/simulate';
+import { asLikely } from '#core/model/description/failures/failed-domain';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { nodesOf } from '#core/model/description/nodes';
 import { isBucket } from '#core/model/results/bucket';
@@ -196,7 +197,7 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
     assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
     // Monitoring fails with its machine, and is not in the drawing.
     const expected = resolved.result
-      .flatMap((domain) => (isBucket(domain) ? ['S3'] : domain.nodes.map(({ id }) => id)))
+      .flatMap((domain) => (isBucket(domain) ? ['S3'] : asLikely(domain).nodes.map(({ id }) => id)))
       .filter((id) => drawn.includes(id));
     assert.deepEqual([failed.sort(), answers], [expected.sort(), 1], fail);
   }
