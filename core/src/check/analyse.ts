@@ -30,7 +30,7 @@ import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
 import { scenarioFindings } from './scenarios';
 import { settingsFindings } from './settings-findings';
-import { restsOnTemplate } from './templates';
+import { dependsOnTemplate } from './templates';
 import { trialOf } from './trial';
 
 export interface AnalysisOptions extends VersionOptions {
@@ -81,7 +81,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   }
   all.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, linesOf(file, options.previous)]));
-  const sorted = sortOut(workspace, [...all, ...unreadFindings(workspace)], lines, options.today);
+  const sorted = reportedByFile(workspace, [...all, ...unreadFindings(workspace)], lines, options.today);
   return {
     ...workspace,
     language: options.language,
@@ -98,7 +98,7 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
   const { unsorted, lines, today } = analysis;
   const files = analysis.files.map((file) => (paths.has(file.path) ? { ...file, companion: false } : file));
   const asked = { ...analysis, files };
-  return { ...asked, ...sortOut(asked, [...unsorted, ...unreadFindings(asked)], lines, today) };
+  return { ...asked, ...reportedByFile(asked, [...unsorted, ...unreadFindings(asked)], lines, today) };
 }
 
 /** Runs the rules on a cluster. For a scale-out file, findings in its base are dropped: the base reports them. */
@@ -145,7 +145,7 @@ function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex 
 }
 
 /** Groups the findings by file, drops duplicates and silenced ones, joins repeated ones and masks secrets. */
-function sortOut(
+function reportedByFile(
   workspace: Workspace,
   all: readonly Finding[],
   lines: ReadonlyMap<string, LineIndex>,
@@ -157,7 +157,7 @@ function sortOut(
   for (const file of workspace.files) {
     if (file.companion) continue;
     const index = lines.get(file.path);
-    const unknown = restsOnTemplate(file);
+    const unknown = dependsOnTemplate(file);
     const isElsewhere = leftToBase(file, workspace);
     const found = distinct(byPath.get(file.path) ?? []).filter(
       (finding) => !unknown(finding) && !isElsewhere(finding),
@@ -207,7 +207,7 @@ export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Worksp
 );
 
 /** Returns the errors and warnings in the files of one cluster and in its plan. Their fixes are not tried. */
-export function clusterTroubles(
+export function clusterErrorsAndWarnings(
   cluster: Cluster,
   workspace: Workspace,
   today: string | undefined,
@@ -243,5 +243,5 @@ function findingsIn(
   ].filter(({ severity }) => severities.includes(severity));
   if (found.length === 0) return [];
   const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));
-  return [...sortOut({ ...workspace, files }, found, lines, today).byFile.values()].flat();
+  return [...reportedByFile({ ...workspace, files }, found, lines, today).byFile.values()].flat();
 }

@@ -19,8 +19,8 @@ const ofPresence = new Set([
  * Returns a test for findings that depend on values that a template engine fills in. These values are unknown, so
  * such findings are dropped: `{{ user }}` is not an invalid name, and two `{{ host }}` need not be one machine.
  */
-export function restsOnTemplate(file: AnalysedFile): (finding: Finding) => boolean {
-  if (templateIn(file) === undefined) return file.read.kind.startsWith('tiup') ? restsOnBlank : () => false;
+export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boolean {
+  if (templateIn(file) === undefined) return file.read.kind.startsWith('tiup') ? dependsOnBlank : () => false;
   const { text } = file.parsed;
   const generated = isGenerated(text);
   return ({ code, at, message }) => {
@@ -32,7 +32,7 @@ export function restsOnTemplate(file: AnalysedFile): (finding: Finding) => boole
 }
 
 /** Returns true if a finding is about a placeholder such as `<ip>`. Two equal placeholders are not one machine. */
-function restsOnBlank({ code, at, message: { args } }: Finding): boolean {
+function dependsOnBlank({ code, at, message: { args } }: Finding): boolean {
   if (code === 'tiup/blank-address') return false;
   if (isBlank(at.block.text.slice(at.from, at.to))) return true;
   return Object.values(args).some(

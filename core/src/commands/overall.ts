@@ -15,7 +15,7 @@ import type { Description } from '../model/description/describe';
 import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
-import { missedBesides } from '../rules/plan/judged';
+import { missedOnSameLine } from '../rules/plan/judged';
 import type { Workspace } from '../workspace/workspace';
 
 const messages = {
@@ -112,7 +112,7 @@ export function objectiveVerdict(
 ): ObjectiveVerdict {
   const { plan } = cluster.demand.subject;
   const { objective: key, status, message: said } = judgement;
-  const missed = missedBesides(cluster, judgement);
+  const missed = missedOnSameLine(cluster, judgement);
   if (missed !== undefined) {
     const why = missed.message;
     const general = missed.cause === 'capacity' ? [message(messages.runsShort, { why })] : [];

@@ -2,7 +2,7 @@
 
 import { type Template, tr } from '../base/messages/message';
 import { serverSections } from '../input/schemas/tiup/topology';
-import { holdsNothing } from './completion/whole-topologies';
+import { hasOnlyComments } from './completion/whole-topologies';
 import { isNamedTopology } from './context/context-at';
 
 /** The reasons. They are short because the editor's status shows them on one line. */
@@ -16,7 +16,7 @@ const section = new RegExp(`^["']?(?:${serverSections.map(({ name }) => name).jo
 
 /** Returns the reason why no cluster was recognised in a file, or undefined if the file does not resemble a topology. */
 export function whyNoTopology(path: string, text: string): Template | undefined {
-  if (holdsNothing(text)) return undefined;
+  if (hasOnlyComments(text)) return undefined;
   if (/^(?:master|worker)_servers[ \t]*:/m.test(text)) return messages.dataMigration;
   if (section.test(text)) return messages.noHosts;
   return isNamedTopology(path) ? messages.nothingOfOurs : undefined;

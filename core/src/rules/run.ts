@@ -10,7 +10,7 @@ import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext, type Trial } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
-import { withVersionDoubts } from './version-fixes';
+import { withVersionCheckedFixes } from './version-fixes';
 
 /** The inputs of the rules besides the cluster itself. */
 export interface Surroundings {
@@ -35,7 +35,7 @@ export function runRulesOn(
     if (isTooLarge && rule !== beyondLimit) continue;
     if (cluster.fragment && rule.onFragments !== true && !hasAll(cluster, rule.needs)) continue;
     try {
-      findings.push(...withVersionDoubts(cluster, (one) => runOne(rule, one, contextOf(one))));
+      findings.push(...withVersionCheckedFixes(cluster, (one) => runOne(rule, one, contextOf(one))));
     } catch (thrown) {
       findings.push(ruleFailed(rule.code, thrown, cluster.place));
     }

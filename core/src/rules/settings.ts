@@ -73,7 +73,7 @@ export function settingOf(cluster: Cluster, { config, role }: Instance, path: st
 }
 
 /** Returns the value that the file gives an instance's setting, if it is a scalar. */
-export function typedSetting(cluster: Cluster, instance: Instance, path: string): ScalarNode | undefined {
+export function scalarSetting(cluster: Cluster, instance: Instance, path: string): ScalarNode | undefined {
   return asScalar(settingOf(cluster, instance, path)?.value);
 }
 

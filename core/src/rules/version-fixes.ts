@@ -10,7 +10,7 @@ import type { Cluster } from '../input/cluster/cluster';
  * Returns one rule's findings. If the version is assumed or unknown, the rule runs again for the oldest known
  * release. A safe fix that is not offered for that release depends on the version, so it is no longer marked as safe.
  */
-export function withVersionDoubts(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
+export function withVersionCheckedFixes(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
   const findings = run(cluster);
   const { origin, value } = cluster.version;
   if (!findings.some(({ fixes }) => fixes.some(({ safe }) => safe))) return findings;

@@ -1,14 +1,14 @@
 import type { InputsMessage, PageUpdate } from '../messages';
 
 type Page = { readonly html: string };
-type Refusal = { readonly problem: string };
+type PageProblem = { readonly problem: string };
 
 /** Has the language server draw the page. `onPartial` takes the pages that come before the last. */
 export type DrawPage<Answer> = (
   message: InputsMessage,
-  onPartial: (answer: Answer | Refusal) => void,
+  onPartial: (answer: Answer | PageProblem) => void,
   signal: AbortSignal,
-) => Promise<Answer | Refusal>;
+) => Promise<Answer | PageProblem>;
 
 /** Answers the requests of a live page, in VS Code and in the playground. */
 export class PageRequests<Answer extends Page> {
@@ -26,12 +26,12 @@ export class PageRequests<Answer extends Page> {
     const { serial } = message;
     this.cancel();
     const { signal } = this.running;
-    const show = (answer: Page | Refusal) => {
+    const show = (answer: Page | PageProblem) => {
       if (!signal.aborted)
         this.post('html' in answer ? { serial, html: answer.html } : { serial, problem: answer.problem });
     };
     const answer = await this.draw(message, show, signal).catch(
-      (error: { readonly message?: string }): Refusal => ({ problem: error.message ?? String(error) }),
+      (error: { readonly message?: string }): PageProblem => ({ problem: error.message ?? String(error) }),
     );
     if (!signal.aborted && 'html' in answer) this.current = answer;
     show(answer);

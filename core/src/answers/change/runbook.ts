@@ -93,7 +93,7 @@ export interface StepRollback {
   readonly ends: readonly Message[];
 }
 
-export interface Refusal {
+export interface RunbookRefusal {
   readonly subject: Wording;
   readonly reason: Message;
   readonly instead: Message;
@@ -114,7 +114,7 @@ const refusedCommand: RefusalKind = {
 
 export class Runbook {
   readonly steps: WrittenStep[] = [];
-  readonly refusals: Refusal[] = [];
+  readonly refusals: RunbookRefusal[] = [];
   readonly risks: Message[] = [];
   /** The temporary flaws that remain in the best order of steps. */
   readonly passing: PassingFlaw[] = [];

@@ -46,12 +46,12 @@ export function parseQuantity<D extends DimensionName>(text: string, dimension: 
   return { ok: false, problem: { ...found, text: trimmed, suggestions } };
 }
 
-interface Refusal {
+interface QuantityFailure {
   readonly kind: QuantityProblemKind;
   readonly unit: string;
 }
 
-function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> | Refusal {
+function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> | QuantityFailure {
   if (dimension === 'duration' && steps.test(text)) {
     const total = sumOfSteps(text);
     if (total !== undefined) return { dimension, ...exactly(total) };

@@ -55,7 +55,7 @@ export function triedHeadline(
   const [was, now] = [lastingOf(before, language), lastingOf(after, language)];
   const { overall, noSpare } = after;
   const size = sizeHeadline(after);
-  const dated = hasNews(before, after) ? undefined : datedHeadline(now, true, language);
+  const dated = hasNewProblem(before, after) ? undefined : datedHeadline(now, true, language);
   const capacity = dated === undefined ? size : { status: size.status, headline: dated };
   const isSaid = overall.status === 'ok' || overall.headline === size.headline;
   const isKnown = overall.status !== 'failed' && overall.headline === before.overall.headline;
@@ -95,7 +95,7 @@ function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'size
 }
 
 /** Returns true if `size` fails, asks for more nodes, or has a problem that the unchanged files do not have. */
-function hasNews(before: Prospects, { size }: Prospects): boolean {
+function hasNewProblem(before: Prospects, { size }: Prospects): boolean {
   const old = before.size?.outcome.conditions ?? [];
   const isNews = ({ what, status }: Condition) =>
     status === 'failed' || what === 'nodes' || !old.some((one) => one.what === what && one.status === status);

@@ -40,7 +40,7 @@ export interface ProspectOptions {
   readonly language: Language;
   /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
   readonly today?: string | undefined;
-  /** True to compute the `sequel` of the growth curve as well. */
+  /** True to extend the growth curve beyond its last point, in the field `sequel`. */
   readonly withSequel?: boolean;
 }
 

@@ -10,7 +10,7 @@ import { type Message, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import { composeChanges, type FileChange } from '../../base/text/edit/checked-edits';
-import { clusterTroubles } from '../../check/analyse';
+import { clusterErrorsAndWarnings } from '../../check/analyse';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
@@ -160,7 +160,7 @@ function safelySized(draft: Draft, { size }: Prospects): Prospects['size'] {
 }
 
 const troublesOf = remembered(({ cluster, workspace }: Draft, today: string) =>
-  clusterTroubles(cluster, workspace, today || undefined),
+  clusterErrorsAndWarnings(cluster, workspace, today || undefined),
 );
 
 /** Returns one finding for each rule that is new or more severe in `after`. Changed figures alone do not count. */

@@ -9,7 +9,7 @@ import { type ConfigHelp, configCandidates } from '../../input/config/help';
 import { judgedBy } from '../../input/config/maps';
 import { type ConfigComponent, configKey } from '../../input/schemas/config/catalogue';
 import { usualKeys } from '../../input/schemas/config/usual-keys';
-import { type CursorContext, peers } from '../context/context';
+import { type CursorContext, otherInstances } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { labelKeyOffers, labelKeys, labelValueOffers } from './labels';
 import { choice, type Offer } from './offer';
@@ -82,7 +82,7 @@ function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, vers
 
 /** Turns the offer of the labels key into a snippet with the labels that the other stores have. */
 function withLabels(offer: Offer, context: CursorContext): Offer {
-  const keys = labelKeys(context).filter(({ stores }) => stores > 0 || peers(context).length > 0);
+  const keys = labelKeys(context).filter(({ stores }) => stores > 0 || otherInstances(context).length > 0);
   if (keys.length === 0 || context.cursor.toml || context.cursor.isFlow) return offer;
   const parts = keys.map(({ key }, index) => {
     const offers = labelValueOffers(context, key, new Map()).slice(0, 9);

@@ -3,9 +3,9 @@
 import { withPort } from '../../input/formats/tiup/dirs';
 import { textOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, ownValues, peersOn } from '../context/context';
+import { type CursorContext, othersOnHost, ownValues } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { countsBy, valuesOf } from './habits';
+import { countsBy, valuesOf } from './field-usage';
 import { type Offer, stringOffer } from './offer';
 import { defaultMainPort } from './ports';
 
@@ -17,7 +17,7 @@ export function isDirField(name: string): boolean {
 
 /** Returns the effective directories of the other instances on a machine. Comma-separated lists are split. */
 function takenDirs(context: CursorContext, host: string): ReadonlySet<string> {
-  const dirs = peersOn(context, host).flatMap(({ values }) =>
+  const dirs = othersOnHost(context, host).flatMap(({ values }) =>
     dirFields.flatMap((name) => textOf(values, name).split(',')),
   );
   return new Set(dirs.map((dir) => dir.trim()));

@@ -6,7 +6,7 @@ import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirOffers, isDirField } from './dirs';
-import { countsBy, valuesOf } from './habits';
+import { countsBy, valuesOf } from './field-usage';
 import { hostOffers } from './hosts';
 import { distinct, type Offer, stringOffer, valueOffer } from './offer';
 import { portOffers } from './ports';

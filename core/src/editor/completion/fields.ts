@@ -6,7 +6,7 @@ import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import { mapSections, metaKeys, serverSections } from '../../input/schemas/tiup/topology';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { usage } from './habits';
+import { usage } from './field-usage';
 import type { Offer } from './offer';
 
 /** The fields that instances commonly set. */

@@ -4,7 +4,7 @@ import { sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, peers } from '../context/context';
+import { type CursorContext, otherInstances } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { type Offer, stringOffer } from './offer';
 
@@ -18,7 +18,7 @@ export interface KnownHost {
 
 /** Returns the plan's unused machines, and then the used ones, with the fewest instances of this section first. */
 export function knownHosts(context: CursorContext, server: ServerSection | undefined): readonly KnownHost[] {
-  const used = usedHosts(peers(context), server?.name);
+  const used = usedHosts(otherInstances(context), server?.name);
   const planned = [...(context.plan?.hosts.keys() ?? [])];
   if (planned.length === 0) return used;
   const isUsed = new Set(used.map(({ host }) => host));
@@ -45,10 +45,10 @@ const hostNames = rememberedOver(
 
 /** Returns the next unused address after the section's last host. Returns undefined unless that host ends in a number. */
 export function nextHost(context: CursorContext, server: ServerSection): string | undefined {
-  const last = peers(context).findLast(({ section }) => section === server.name)?.host?.value;
+  const last = otherInstances(context).findLast(({ section }) => section === server.name)?.host?.value;
   const [, lead, digits = ''] = /^(.*?)(\d+)$/.exec(last ?? '') ?? [];
   if (lead === undefined) return undefined;
-  const taken = hostNames(peers(context));
+  const taken = hostNames(otherInstances(context));
   const isAddress = /^\d+\.\d+\.\d+\.$/.test(lead);
   for (let number = Number(digits) + 1; number < Number(digits) + 250; number++) {
     if (isAddress && number > 254) return undefined;

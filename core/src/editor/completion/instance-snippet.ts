@@ -5,12 +5,12 @@ import { stringText } from '../../base/text/edit/render';
 import { asMap, find } from '../../base/text/tree/walk';
 import { findBelow } from '../../input/formats/keys';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, sectionPeers } from '../context/context';
+import { type CursorContext, othersInSection } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirsAt, isDirField } from './dirs';
-import { countsBy, isUsual, valuesOf } from './habits';
+import { countsBy, isUsual, valuesOf } from './field-usage';
 import { knownHosts, nextHost } from './hosts';
-import { labelValuesFor } from './label-book';
+import { labelValuesFor } from './label-choices';
 import { labelKeys, levelsOf } from './labels';
 import { choice, literal, type Offer, snippetOffer } from './offer';
 import { defaultMainPort, portFields, takenPorts } from './ports';
@@ -167,7 +167,7 @@ function labelLines(
 }
 
 function styleOf(context: CursorContext, server: ServerSection, home: string): Style {
-  const last = sectionPeers(context, server).findLast(({ node }) => find(node, home) !== undefined);
+  const last = othersInSection(context, server).findLast(({ node }) => find(node, home) !== undefined);
   const found = findBelow(asMap(find(last?.node, home)?.value), 'server.labels')[0];
   if (found === undefined) return 'flow';
   if (found.pair.key.text.includes('.')) return 'dotted';

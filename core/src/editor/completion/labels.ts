@@ -4,7 +4,7 @@ import { append } from '../../base/collections/maps';
 import { compareNatural } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
-import { type CursorContext, ownValues, peers } from '../context/context';
+import { type CursorContext, otherInstances, ownValues } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { type Offer, stringOffer } from './offer';
 
@@ -13,7 +13,7 @@ export function labelKeys(
   context: CursorContext,
 ): readonly { readonly key: string; readonly stores: number }[] {
   const levels = levelsOf(context);
-  const counts = storesByKey(peers(context));
+  const counts = storesByKey(otherInstances(context));
   const others = [...counts].filter(([key]) => !levels.includes(key));
   return [
     ...[...new Set(levels)].map((key) => ({ key, stores: counts.get(key) ?? 0 })),
@@ -37,7 +37,7 @@ export function levelsOf({ cluster }: CursorContext): readonly string[] {
 
 /** Returns the keys that every TiKV store has. Keys with fewer values come first, because they are coarser. */
 export function commonKeys(context: CursorContext): readonly string[] {
-  const stores = peers(context).filter(isTiKV);
+  const stores = otherInstances(context).filter(isTiKV);
   const values = new Map<string, string[]>();
   for (const { labels } of stores)
     for (const { key, value } of labels) values.set(key, [...(values.get(key) ?? []), value]);
@@ -99,7 +99,7 @@ export function labelValueOffers(
   others: ReadonlyMap<string, string>,
 ): Offer[] {
   const host = ownValues(context).get('host') ?? '';
-  const candidates = [...carriers(peers(context), key)].map(([value, all]): Candidate => {
+  const candidates = [...carriers(otherInstances(context), key)].map(([value, all]): Candidate => {
     const most = (of: (peer: Instance) => number) => all.reduce((max, peer) => Math.max(max, of(peer)), 0);
     return {
       value,

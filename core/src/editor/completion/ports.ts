@@ -4,7 +4,7 @@ import { idOf, numberOf } from '../../input/formats/tiup/effective';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
-import { type CursorContext, monitoredValues, ownValues, peersOn } from '../context/context';
+import { type CursorContext, monitoredValues, othersOnHost, ownValues } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { type Offer, valueOffer } from './offer';
 
@@ -15,7 +15,7 @@ const shiftMost = 1000;
 /** Returns the ports in use on a machine, each with the name of its user. */
 export function takenPorts(context: CursorContext, host: string): ReadonlyMap<number, string> {
   const taken = new Map<number, string>();
-  for (const instance of peersOn(context, host)) {
+  for (const instance of othersOnHost(context, host)) {
     for (const field of instance.section.ports) {
       const port = numberOf(instance.values, field);
       if (port > 0) taken.set(port, `${instance.section.component} ${idOf(instance)}`);

@@ -3,7 +3,7 @@
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { starterTopology } from '../../generate/new/files';
 import type { Wishes } from '../../generate/new/wishes';
-import { isTopologyToBe } from '../context/context-at';
+import { looksLikeNewTopology } from '../context/context-at';
 import { cursorAt } from '../cursor/find';
 import { type Completion, completionOf, literal, snippetOffer } from './offer';
 
@@ -63,11 +63,11 @@ export function wholeTopologies(
 }
 
 /** Returns true if a file is named like a topology and holds only comments. */
-export function invitesTopology(path: string, text: string): boolean {
-  return isTopologyToBe(path, text) && holdsNothing(text);
+export function isEmptyTopologyFile(path: string, text: string): boolean {
+  return looksLikeNewTopology(path, text) && hasOnlyComments(text);
 }
 
-export function holdsNothing(text: string): boolean {
+export function hasOnlyComments(text: string): boolean {
   return firstWord(text) === '';
 }
 

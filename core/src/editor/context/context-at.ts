@@ -36,7 +36,7 @@ export function clusterAt(
  * Returns true if a file without a cluster looks like the start of one: it is a TiDB Operator object, or it is named
  * like a topology and has only TiUP's sections as top-level keys.
  */
-export function isTopologyToBe(path: string, text: string): boolean {
+export function looksLikeNewTopology(path: string, text: string): boolean {
   if (isOperators(objectAt(text, 0))) return true;
   if (!isNamedTopology(path)) return false;
   return [...text.matchAll(/^["']?([\w./-]+)["']?[ \t]*:/gm)].every(([, key = '']) => sectionNames.has(key));

@@ -22,27 +22,27 @@ export interface CursorContext {
 }
 
 /** Returns all instances except the one at the cursor. */
-export function peers(context: CursorContext): readonly Instance[] {
-  return otherInstances(context).peers;
+export function otherInstances(context: CursorContext): readonly Instance[] {
+  return indexOfOthers(context).peers;
 }
 
 /** Returns the instances of one section, except the one at the cursor. */
-export function sectionPeers(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
-  const { bySection, effective } = otherInstances(context);
+export function othersInSection(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
+  const { bySection, effective } = indexOfOthers(context);
   return cached(bySection, server, () => effective.filter(({ section }) => section === server));
 }
 
 /** Returns the instances on one machine, except the one at the cursor. */
-export function peersOn(context: CursorContext, host: string): readonly EffectiveInstance[] {
-  return otherInstances(context).byHost.get(host) ?? [];
+export function othersOnHost(context: CursorContext, host: string): readonly EffectiveInstance[] {
+  return indexOfOthers(context).byHost.get(host) ?? [];
 }
 
 /** Returns the effective values of the `monitored` section. Empty outside a TiUP topology. */
 export function monitoredValues(context: CursorContext): Values {
-  return otherInstances(context).monitored;
+  return indexOfOthers(context).monitored;
 }
 
-interface OtherInstances {
+interface IndexOfOthers {
   readonly byHost: ReadonlyMap<string, readonly EffectiveInstance[]>;
   readonly monitored: Values;
   readonly peers: readonly Instance[];
@@ -53,7 +53,7 @@ interface OtherInstances {
 const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]) => groupBy(all, hostOf));
 
 /** Returns the other instances, cached for each context because many offers need them. */
-const otherInstances = remembered(({ cluster, cursor, path }: CursorContext): OtherInstances => {
+const indexOfOthers = remembered(({ cluster, cursor, path }: CursorContext): IndexOfOthers => {
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
   return {

@@ -1,17 +1,17 @@
 /** Tracks the open brackets and braces of YAML flow collections, character by character. */
 import type { Cursor } from './cursor';
-import { type Growing, growing, unquoted } from './growing';
+import { newScannedMap, type ScannedMap, unquoted } from './scanned-map';
 
 interface FlowFrame {
   readonly list: boolean;
   key: string | undefined;
   word: string;
-  readonly map: Growing;
+  readonly map: ScannedMap;
 }
 
 export type FlowState = Pick<Cursor, 'path' | 'side' | 'typed' | 'quote'> & {
   /** The enclosing maps, starting with that of the outermost bracket. */
-  readonly maps: readonly Growing[];
+  readonly maps: readonly ScannedMap[];
 };
 
 export class Flow {
@@ -32,7 +32,7 @@ export class Flow {
       } else if (character === '#' && (i === 0 || /\s/.test(text.charAt(i - 1)))) return;
       else if (character === '{' || character === '[') {
         if (top !== undefined || text.slice(0, i).trim() === '') {
-          this.frames.push({ list: character === '[', key: undefined, word: '', map: growing() });
+          this.frames.push({ list: character === '[', key: undefined, word: '', map: newScannedMap() });
         }
       } else if (top === undefined) continue;
       else this.inside(character, top, text.charAt(i + 1));
@@ -80,11 +80,11 @@ export class Flow {
     if (!top.list && top.key === undefined) top.key = '';
   }
 
-  private maps(): Growing[] {
-    const maps: Growing[] = [growing()];
+  private maps(): ScannedMap[] {
+    const maps: ScannedMap[] = [newScannedMap()];
     for (const { list, key, map } of this.frames) {
       if (!list) maps[maps.length - 1] = map;
-      if (list || key !== undefined) maps.push(growing());
+      if (list || key !== undefined) maps.push(newScannedMap());
     }
     return maps;
   }

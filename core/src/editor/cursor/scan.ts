@@ -1,14 +1,14 @@
 import { lineEnd } from '../../base/text/yaml/lexical';
 import type { Cursor } from './cursor';
 import { Flow } from './flow';
-import { type Growing, grow, growing, unquoted } from './growing';
+import { newScannedMap, recordKey, type ScannedMap, unquoted } from './scanned-map';
 import { tomlCursor } from './toml';
 
 interface Frame {
   /** The indentation of the key or dash that opened the frame, or -1 for the root. */
   readonly indent: number;
   readonly step: string | undefined;
-  readonly map: Growing;
+  readonly map: ScannedMap;
 }
 
 /** An open block scalar. Its lines are indented more than `indent`, and the first begins at offset `start`. */
@@ -21,7 +21,7 @@ const keyPattern = /^("[^"]*"|'[^']*'|[^\s#{}[\],:"'][^:#{}[\],]*?)\s*:(?=\s|$)/
 
 /** Reads block-style YAML line by line, and tracks the keys and list items that enclose the current line. */
 export class Scan {
-  private stack: Frame[] = [{ indent: -1, step: undefined, map: growing() }];
+  private stack: Frame[] = [{ indent: -1, step: undefined, map: newScannedMap() }];
   private readonly flow = new Flow();
   private literal: Literal | undefined;
 
@@ -198,19 +198,19 @@ export class Scan {
     for (;;) {
       const dash = /^-(?:\s+|$)/.exec(rest);
       if (dash === null) break;
-      this.stack.push({ indent: at, step: '[]', map: growing() });
+      this.stack.push({ indent: at, step: '[]', map: newScannedMap() });
       at += dash[0].length;
       rest = rest.slice(dash[0].length);
     }
     const key = keyPattern.exec(rest);
     if (key !== null) {
       const name = unquoted(key[1] ?? '');
-      grow(
+      recordKey(
         this.stack.map(({ map }) => map),
         this.stack.map(({ step }) => step),
         name,
       );
-      this.stack.push({ indent: at, step: name, map: growing() });
+      this.stack.push({ indent: at, step: name, map: newScannedMap() });
     }
     return { rest, at };
   }

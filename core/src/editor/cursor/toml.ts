@@ -1,6 +1,6 @@
 /** Finds the cursor in TOML text that is being typed. */
 import type { Cursor } from './cursor';
-import { type Growing, growing, unquoted } from './growing';
+import { newScannedMap, type ScannedMap, unquoted } from './scanned-map';
 
 type TomlCursor = Omit<Cursor, 'isItem' | 'column' | 'toml'>;
 
@@ -9,7 +9,7 @@ const tablePattern = /^\s*\[\[?\s*([^\]#]*?)\s*\]/;
 
 /** Returns the cursor in the TOML between `from` and `to`. Returns undefined in a comment or after a table header. */
 export function tomlCursor(text: string, from: number, to: number, offset: number): TomlCursor | undefined {
-  const whole = growing();
+  const whole = newScannedMap();
   let table = '';
   let tableHere = '';
   let open = false;
@@ -31,7 +31,7 @@ export function tomlCursor(text: string, from: number, to: number, offset: numbe
 }
 
 /** Records the key and value of a line. Returns true if the value is an array that continues on the next line. */
-function take(line: string, table: string, into: Growing): boolean {
+function take(line: string, table: string, into: ScannedMap): boolean {
   const key = keyPattern.exec(line);
   if (key === null) return false;
   const path = joined(table, dotted(key[1] ?? ''));
@@ -49,7 +49,7 @@ function inLine(
   start: number,
   offset: number,
   table: string,
-  whole: Growing,
+  whole: ScannedMap,
 ): TomlCursor | undefined {
   const line = text.slice(start, offset);
   const key = keyPattern.exec(line);
@@ -63,7 +63,7 @@ function inLine(
     // The name in a table header is relative to the root, not to the current table.
     const steps = head === null ? splitDotted(table) : [];
     const present = whole.below.flatMap((path) => (steps.length === 0 ? [path] : below(path, table)));
-    const around = [whole, ...steps.map(() => ({ ...growing(), keys: present, below: present }))];
+    const around = [whole, ...steps.map(() => ({ ...newScannedMap(), keys: present, below: present }))];
     const isFlow = head !== null;
     return {
       path: steps,
@@ -87,7 +87,7 @@ function inValue(
   steps: readonly string[],
   offset: number,
   end: Pick<Cursor, 'to' | 'hasColon'>,
-  whole: Growing,
+  whole: ScannedMap,
 ): TomlCursor {
   const opened = /^\s*([[{])/.exec(value)?.[1];
   const part =
@@ -106,7 +106,7 @@ function inValue(
     from: offset - typed.length,
     ...end,
     present: isTable ? [...value.matchAll(/([\w-]+)\s*=/g)].map(([, name = '']) => name) : [],
-    around: [whole, ...path.map(() => growing())],
+    around: [whole, ...path.map(() => newScannedMap())],
     quote,
     isFlow: true,
   };

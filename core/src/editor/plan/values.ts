@@ -52,7 +52,7 @@ const messages = {
 };
 
 /** Returns hover paragraphs on a plan key. `key` is its schema path, such as `hosts.*`, and `name` is as written. */
-export function planHere(
+export function planValueHover(
   { key, name }: { readonly key: string; readonly name: string },
   cluster: Cluster,
   size: SizeFigures,

@@ -5,10 +5,10 @@ import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { hasRelease, isBeforeCatalogue, type Setting, settingsOf } from '../../input/config/setting';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { refusesUnknown } from '../../input/schemas/config/reactions';
+import { perItemChecks } from '../per-item-checks';
 import type { Rule, Violation } from '../rule';
-import { sweeper } from '../sweep';
 
-const sweepMaps = sweeper<ConfigMap>();
+const sweepMaps = perItemChecks<ConfigMap>();
 
 /** Returns a check that calls `judge` on each configuration map, and caches the results of unchanged maps. */
 export function eachMap(judge: (config: ConfigMap) => Iterable<Violation>): Rule['check'] {

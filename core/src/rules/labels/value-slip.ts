@@ -6,7 +6,7 @@ import { setValue } from '../label-edits';
 import { type Domain, domainsOf, type Located } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { isPlainSlip, isSlip, shapeOf } from './slip';
+import { isObviousTypo, isValueTypo, shapeOf } from './value-typo';
 
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
@@ -74,7 +74,7 @@ function* checkLevel(values: readonly Value[]): Generator<Violation> {
 function fromElsewhere(value: Value, here: readonly Value[], elsewhere: readonly Value[]): Value | undefined {
   if (elsewhere.length === 0) return undefined;
   const mine = new Set(here.map(({ name }) => name));
-  const meant = elsewhere.filter(({ name }) => !mine.has(name) && isSlip(value.name, name));
+  const meant = elsewhere.filter(({ name }) => !mine.has(name) && isValueTypo(value.name, name));
   return meant.length === 1 ? meant[0] : undefined;
 }
 
@@ -83,7 +83,7 @@ function fromNeighbours(value: Value, here: readonly Value[]): Value | undefined
   if (isOnSeveral(value)) return undefined;
   if (here.some((other) => other !== value && !isOnSeveral(other))) return undefined;
   const others = here.filter((other) => other !== value);
-  const meant = others.filter(({ name }) => isPlainSlip(value.name, name));
+  const meant = others.filter(({ name }) => isObviousTypo(value.name, name));
   return meant.length === 1 ? meant[0] : undefined;
 }
 

@@ -56,7 +56,7 @@ export function openObjectives(cluster: Cluster, plan: Plan | undefined): Placed
 }
 
 /** Returns the finding on the line of an objective that is met today. Such a finding is about headroom or growth. */
-export function missedBesides(
+export function missedOnSameLine(
   cluster: Description,
   { objective, status }: ObjectiveJudgement,
 ): PlacedJudgement | undefined {

@@ -2,8 +2,8 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
+import { divideMemoryFix } from './memory/divide-memory';
 import { usualCacheShare } from './memory/settings';
-import { shareOut } from './memory/share-out';
 import { memoryShortages } from './memory/shortages';
 import { whereOf } from './memory/where';
 
@@ -41,7 +41,7 @@ export const blockCaches: Rule = {
           stores.filter((store) => typed !== undefined || store !== taker.instance),
           ({ head, id }) => related(head, tr('{store}.'), { store: id }),
         ),
-        fixes: shareOut(cluster, context, shortages),
+        fixes: divideMemoryFix(cluster, context, shortages),
       };
     }
   },

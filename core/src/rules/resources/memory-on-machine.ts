@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { shareOut } from './memory/share-out';
+import { divideMemoryFix } from './memory/divide-memory';
 import { memoryShortages } from './memory/shortages';
 import { whereOf } from './memory/where';
 
@@ -36,7 +36,7 @@ export const memoryOnMachine: Rule = {
           budget.instances.filter((instance) => instance !== taker.instance),
           ({ head, id }) => related(head, tr('{id}.'), { id }),
         ),
-        fixes: shareOut(cluster, context, shortages),
+        fixes: divideMemoryFix(cluster, context, shortages),
       };
     }
   },

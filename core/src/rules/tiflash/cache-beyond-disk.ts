@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { typedSetting } from '../settings';
+import { scalarSetting } from '../settings';
 import { disaggregatedNodes } from './disaggregation';
 
 /** The fraction of its disk that the fix gives a cache, so that logs and spilled data have room. */
@@ -18,7 +18,7 @@ export const cacheBeyondDisk: Rule = {
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const { instance, mode } of disaggregatedNodes(cluster, context)) {
-      const at = typedSetting(cluster, instance, capacity);
+      const at = scalarSetting(cluster, instance, capacity);
       const disk = instance.resources.diskBytes;
       if (mode !== 'compute' || at === undefined || disk === undefined || seen.has(at)) continue;
       if (!/^\d{1,15}$/.test(at.text) || Number(at.text) <= disk.value) continue;

@@ -4,7 +4,7 @@ import { nearest } from '../../base/findings/nearest';
 import type { Pair, ScalarNode } from '../../base/text/tree/node';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { isTiUP, settingOf, typedSetting } from '../settings';
+import { isTiUP, scalarSetting, settingOf } from '../settings';
 
 /** The values of `flash.disaggregated_mode`. `tiflash_storage` is an older name of the Write Node. */
 export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
@@ -23,7 +23,7 @@ export interface TiFlashNode {
 /** Returns the TiFlash nodes. A misspelt mode counts as the intended one. Nodes with other unknown modes are omitted. */
 export function tiflashNodes(cluster: Cluster, context: RuleContext): readonly TiFlashNode[] {
   return context.ofRole('tiflash').flatMap((instance): TiFlashNode[] => {
-    const modeNode = typedSetting(cluster, instance, 'flash.disaggregated_mode');
+    const modeNode = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
     if (modeNode === undefined || modeNode.text === '') {
       return [{ instance, mode: 'coupled', modeNode: undefined }];
     }

@@ -3,7 +3,7 @@ import { tr } from '../../base/messages/message';
 import { replaceWord } from '../label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { typedSetting } from '../settings';
+import { scalarSetting } from '../settings';
 import { modes } from './disaggregation';
 
 export const mode: Rule = {
@@ -14,7 +14,7 @@ export const mode: Rule = {
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const instance of context.ofRole('tiflash')) {
-      const scalar = typedSetting(cluster, instance, 'flash.disaggregated_mode');
+      const scalar = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
       if (scalar === undefined || scalar.text === '' || scalar.template || seen.has(scalar)) continue;
       seen.add(scalar);
       if (modes.has(scalar.text)) continue;

@@ -5,7 +5,7 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
-import { onKubernetes, typedSetting } from '../settings';
+import { onKubernetes, scalarSetting } from '../settings';
 import { disaggregatedNodes, type TiFlashNode } from './disaggregation';
 
 export const s3Differs: Rule = {
@@ -57,7 +57,7 @@ interface Value {
 
 function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Value[] {
   return nodes.flatMap((node) => {
-    const scalar = typedSetting(cluster, node.instance, path);
+    const scalar = scalarSetting(cluster, node.instance, path);
     return scalar === undefined || scalar.text === '' || scalar.template ? [] : [{ node, scalar }];
   });
 }

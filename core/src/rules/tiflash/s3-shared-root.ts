@@ -4,7 +4,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { typedSetting } from '../settings';
+import { scalarSetting } from '../settings';
 import { disaggregatedNodes } from './disaggregation';
 
 export const s3SharedRoot: Rule = {
@@ -44,7 +44,7 @@ function placeOf(of: Cluster, context: RuleContext): S3Place | undefined {
   const [first] = disaggregatedNodes(of, context);
   if (first === undefined) return undefined;
   const value = (key: string) => {
-    const scalar = typedSetting(of, first.instance, `storage.s3.${key}`);
+    const scalar = scalarSetting(of, first.instance, `storage.s3.${key}`);
     return scalar?.template || /[{}<>]/.test(scalar?.text ?? '') ? undefined : scalar;
   };
   const [endpoint, bucket, root] = [value('endpoint'), value('bucket'), value('root')];

@@ -8,7 +8,7 @@ import type { RuleContext } from '../context';
 import { choiceFix, related, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { setShared } from '../set-shared';
-import { isTiUP, sectionKey, settingOf, typedSetting } from '../settings';
+import { isTiUP, scalarSetting, sectionKey, settingOf } from '../settings';
 import { tiflashNodes } from './disaggregation';
 
 const key = 'disaggregated-tiflash';
@@ -67,7 +67,7 @@ function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violati
 function* switchedOn(cluster: Cluster, context: RuleContext): Generator<Violation> {
   const seen = new Set<unknown>();
   for (const server of context.ofRole('tidb')) {
-    const scalar = typedSetting(cluster, server, key);
+    const scalar = scalarSetting(cluster, server, key);
     if (scalar === undefined || booleanOf(scalar.text) !== true || seen.has(scalar)) continue;
     seen.add(scalar);
     const fixes = isTiUP(cluster) ? choiceFix(messages.unset, {}, replaceScalar(scalar, false)) : [];

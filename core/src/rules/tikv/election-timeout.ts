@@ -3,7 +3,7 @@ import { asScalar } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { findSetting, settingOf, typedSetting } from '../settings';
+import { findSetting, scalarSetting, settingOf } from '../settings';
 
 /**
  * The timeout in seconds above which the rule reports. The documentation uses 50–60 one-second ticks for a distant
@@ -26,7 +26,7 @@ export const electionTimeout: Rule = {
       if (scalar === undefined || seen.has(ticks?.pair)) continue;
       seen.add(ticks?.pair);
       if (!/^[0-9_]+$/.test(scalar.text)) continue;
-      const base = typedSetting(cluster, store, 'raftstore.raft-base-tick-interval');
+      const base = scalarSetting(cluster, store, 'raftstore.raft-base-tick-interval');
       const tickMs = base === undefined ? 1000 : parseGoDuration(base.text);
       if (tickMs === undefined) continue;
       const seconds = Math.round((Number(scalar.text.replaceAll('_', '')) * tickMs) / 1000);

@@ -6,7 +6,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { byMachine } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { isTiUP, typedSetting } from '../settings';
+import { isTiUP, scalarSetting } from '../settings';
 
 const key = 'readpool.unified.max-thread-count';
 /** TiKV's default read threads as a fraction of the cores. The documentation gives all TiKV of a machine the same share. */
@@ -41,7 +41,7 @@ function seesAllCores({ node, resources }: Instance): boolean {
 }
 
 function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violation | undefined {
-  const settings = stores.map((store) => typedSetting(cluster, store, key));
+  const settings = stores.map((store) => scalarSetting(cluster, store, key));
   const cores = stores[0]?.resources.cpuCores;
   const host = stores[0]?.host?.value ?? '';
   if (cores === undefined) return undefined;

@@ -16,7 +16,7 @@ import {
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { areTwins, shareDir } from './shared-dirs';
+import { areDuplicateEntries, shareDir } from './shared-dirs';
 
 const messages = {
   same: tr(
@@ -66,7 +66,8 @@ export const dirOverlap: Rule = {
       const reported = new Set<string>();
       for (const [one, other] of overlapping(used)) {
         // The port or directory conflict of this pair has its own finding.
-        if (areTwins(one.instance, other.instance) || shareDir(one.instance, other.instance)) continue;
+        if (areDuplicateEntries(one.instance, other.instance) || shareDir(one.instance, other.instance))
+          continue;
         const pair = `${idOf(one.instance)}\n${idOf(other.instance)}`;
         if (reported.has(pair) && !isWritten(one) && !isWritten(other)) continue;
         reported.add(pair);

@@ -13,7 +13,7 @@ import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { absoluteDirs, areTwins, hasDistinctDirs } from './shared-dirs';
+import { absoluteDirs, areDuplicateEntries, hasDistinctDirs } from './shared-dirs';
 
 const messages = {
   conflict: tr(
@@ -48,7 +48,8 @@ function* dirConflict({ instances }: EffectiveTopology): Iterable<Violation> {
         const key = `${hostOf(instance)} ${dir}`;
         const first = taken.get(key);
         if (first === undefined) taken.set(key, { instance, field, dir });
-        else if (!areTwins(instance, first.instance)) yield conflict({ instance, field, dir }, first);
+        else if (!areDuplicateEntries(instance, first.instance))
+          yield conflict({ instance, field, dir }, first);
       }
     }
   }

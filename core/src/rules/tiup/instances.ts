@@ -5,9 +5,9 @@ import { mapAt, scalarAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { EffectiveInstance, EffectiveTopology } from '../../input/formats/tiup/effective';
 import type { RuleContext } from '../context';
+import { perItemChecks } from '../per-item-checks';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
-import { sweeper } from '../sweep';
 
 type TopologyCheck = (topology: EffectiveTopology, version: string) => Iterable<Violation>;
 
@@ -25,7 +25,7 @@ export function instancesOf(cluster: Cluster, context: RuleContext): readonly Ef
 }
 
 /** Registers a function that checks one instance at a time, and caches its results for each instance. */
-export const eachInstance = sweeper<EffectiveInstance>();
+export const eachInstance = perItemChecks<EffectiveInstance>();
 
 /** Returns the `check` of a rule that looks at one instance at a time. */
 export function onEachInstance(judge: (instance: EffectiveInstance) => Iterable<Violation>): Rule['check'] {

@@ -11,7 +11,7 @@ import {
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
-import { areTwins } from './shared-dirs';
+import { areDuplicateEntries } from './shared-dirs';
 
 export const sharedDeployDir: Rule = {
   code: 'tiup/shared-deploy-dir',
@@ -48,6 +48,7 @@ function isRelative(one: EffectiveInstance, other: EffectiveInstance): boolean {
   const [dirs, logs] = ['deploy_dir', 'log_dir'].map((field) =>
     [one, other].map(({ values }) => textOf(values, field)),
   );
-  if (areTwins(one, other) || (logs?.[0] === logs?.[1] && logs?.[0]?.startsWith('/') !== true)) return false;
+  if (areDuplicateEntries(one, other) || (logs?.[0] === logs?.[1] && logs?.[0]?.startsWith('/') !== true))
+    return false;
   return dirs?.some((dir) => !dir.startsWith('/')) === true;
 }

@@ -3,7 +3,7 @@ import { remembered } from '../../base/collections/remembered';
 import { type EffectiveInstance, idOf, textOf } from '../../input/formats/tiup/effective';
 
 /** Returns true if two entries of a section have the same address and port, which `tiup/port-conflict` reports. */
-export function areTwins(one: EffectiveInstance, other: EffectiveInstance): boolean {
+export function areDuplicateEntries(one: EffectiveInstance, other: EffectiveInstance): boolean {
   return one !== other && one.section === other.section && idOf(one) === idOf(other);
 }
 

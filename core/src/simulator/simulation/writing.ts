@@ -5,7 +5,7 @@ import { type Service, stopsService } from '../../model/results/service';
 import type { SeriesPoint } from '../../model/results/writes-result';
 import type { Moment } from '../pd/moment';
 import type { World } from '../pd/world';
-import type { Refusal } from '../writes/spread';
+import type { WriteRefusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
 import { Curve } from './curve';
 import type { Faults } from './faults';
@@ -168,7 +168,7 @@ export class WriteSteps {
     const { stage } = this;
     const { pd, faults, replication } = stage;
     const scene = stage.periods.at(-1);
-    const hindered = new Map<number, Refusal>();
+    const hindered = new Map<number, WriteRefusal>();
     const slowness = new Map<number, number>();
     for (const { failure, nodes } of faults.lasting) {
       const { how } = failure;

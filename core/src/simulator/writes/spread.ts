@@ -7,9 +7,9 @@ import { everywhere } from './parts';
 import type { Piece, Range } from './pieces';
 
 /** What keeps a store that is up from writing; by place. */
-export type Hindered = ReadonlyMap<number, Refusal>;
+export type Hindered = ReadonlyMap<number, WriteRefusal>;
 
-export type Refusal = 'disk-space' | 'unavailable';
+export type WriteRefusal = 'disk-space' | 'unavailable';
 
 /** With DR auto-sync: whether a Region waits for a site. `writing`: the ids of the stores whose voters can write. */
 export type Blocks = ((region: Region, writing: readonly number[]) => boolean) | undefined;
@@ -78,7 +78,7 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
 }
 
 /** A write needs a majority of the voters. A leader that cannot write hands over to one of them. */
-function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles): Refusal | undefined {
+function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles): WriteRefusal | undefined {
   const writing: number[] = [];
   let [voters, hasFull] = [0, false];
   for (const peer of region.peers) {

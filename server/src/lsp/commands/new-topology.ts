@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { changeBetween, formatIn, translate } from '#core/base';
-import { invitesTopology } from '#core/editor';
+import { isEmptyTopologyFile } from '#core/editor';
 import { type DesignParams, withFreePaths } from '../../protocol/design';
 import type { NewFile, NewTopologyParams } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
@@ -21,7 +21,7 @@ export async function newTopology(
   [uri]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = candidates(session, uri).find((open) => invitesTopology(open.path, open.getText()));
+  const document = candidates(session, uri).find((open) => isEmptyTopologyFile(open.path, open.getText()));
   if (document === undefined)
     return showMessage(session, 'warning', translate(messages.openEmpty, languageOfAll(session)));
   const name = document.path.split('/').at(-1) ?? document.path;

@@ -5,7 +5,7 @@ import {
   hoverContextAt,
   memoryHover,
   policySummary,
-  storeDoubts,
+  storeRestrictions,
   topologyHover,
 } from '#core/editor';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
@@ -116,7 +116,7 @@ function placeHover(session: Session, document: OpenDocument, position: Position
     );
     if (store === undefined) continue;
     const language = languageOf(session, document.uri);
-    return storeDoubts(cluster, analysis.plans.get(cluster), store, language).map(plain);
+    return storeRestrictions(cluster, analysis.plans.get(cluster), store, language).map(plain);
   }
   return [];
 }

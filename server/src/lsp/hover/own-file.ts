@@ -1,7 +1,7 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
 import { formatIn, render } from '#core/base';
-import { type Hover, planHere } from '#core/editor';
+import { type Hover, planValueHover } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
@@ -75,7 +75,7 @@ async function inCluster(
   });
   return [
     ...judged,
-    ...(size.ok ? planHere(of, cluster, size.result, language) : [render(size.problem, language)]).map(
+    ...(size.ok ? planValueHover(of, cluster, size.result, language) : [render(size.problem, language)]).map(
       escaped,
     ),
   ];

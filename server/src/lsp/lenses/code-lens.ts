@@ -1,6 +1,6 @@
 import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
 import { translate } from '#core/base';
-import { holdsNothing, invitesTopology } from '#core/editor';
+import { hasOnlyComments, isEmptyTopologyFile } from '#core/editor';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { carry } from '../documents/carry';
@@ -38,10 +38,10 @@ export function codeLenses(session: Session, { textDocument }: CodeLensParams): 
   const document = session.documents.get(textDocument.uri);
   if (document === undefined || !session.settings.of(textDocument.uri).codeLens.enabled) return [];
   const reading = session.documents.read(document);
-  if (reading.kind === 'none' && invitesTopology(document.path, document.getText())) {
+  if (reading.kind === 'none' && isEmptyTopologyFile(document.path, document.getText())) {
     return [topLens(session, document, 'newTopology')];
   }
-  if (isScenarioName(document.path) && holdsNothing(document.getText()))
+  if (isScenarioName(document.path) && hasOnlyComments(document.getText()))
     return [topLens(session, document, 'newScenario')];
   if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
   const good = document.lastGood;

@@ -4,7 +4,7 @@ import {
   type Completion,
   commentCompletions,
   contextAt,
-  isTopologyToBe,
+  looksLikeNewTopology,
   topologyCompletions,
   wholeTopologies,
 } from '#core/editor';
@@ -78,7 +78,7 @@ function completionsAt(
   const own = ownFileOf(document);
   if (own !== undefined) return own.completions(text, offset, subjectsOf(analysis, document.path), language);
   const whole = document.kind === 'none' ? wholeTopologies(document.path, text, offset, language) : [];
-  if (document.kind === 'none' && !isTopologyToBe(document.path, text)) return whole;
+  if (document.kind === 'none' && !looksLikeNewTopology(document.path, text)) return whole;
   const comments = commentCompletions(analysis, document.path, offset, language);
   if (comments.length > 0) return comments;
   const context = contextAt(analysis, document.path, text, offset, language);

@@ -1,5 +1,5 @@
 import { sanitizeLine } from '#core/base';
-import { holdsNothing } from '#core/editor';
+import { hasOnlyComments } from '#core/editor';
 import { type ScenarioDraft, scenarioDrafts } from '#core/generate';
 import { isScenarioName, neighboursMost, unanswerable } from '#core/workspace';
 import type { NewScenarioAnswer, ScenariosParams } from '../../protocol/requests';
@@ -14,7 +14,7 @@ export async function newScenario(session: Session, { uri }: ScenariosParams): P
   const names = await session.folders.namesBeside(uri);
   const own = await draftsOf(session, document);
   const drafts = own.length > 0 ? own : await draftsBeside(session, uri, names);
-  const fills = isScenarioName(document.path) && holdsNothing(document.getText());
+  const fills = isScenarioName(document.path) && hasOnlyComments(document.getText());
   return {
     drafts: drafts.flatMap(({ name, title, text, file }) => {
       const target = fills ? uri : resolveUri(uri, freeName(name, names));

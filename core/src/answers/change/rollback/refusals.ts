@@ -10,7 +10,7 @@ import { type Difference, differenceOf } from '../difference/difference';
 import { impossible } from '../impossible';
 import { type Checker, storedText } from '../judge/files';
 import { stateJudge } from '../judge/state';
-import { type Refusal, Runbook, type WrittenStep } from '../runbook';
+import { Runbook, type RunbookRefusal, type WrittenStep } from '../runbook';
 import { obstacleTo } from '../running/obstacles';
 
 /** One step of a rollback. `to` equals `old`, the state before the step, unless the rollback cannot restore something. */
@@ -40,7 +40,7 @@ function refusalsOf(
   book: Runbook,
   { step, from, to }: StepBack,
   read: (state: ClusterState) => Cluster | undefined,
-): Refusal[] {
+): RunbookRefusal[] {
   const { sides, steps } = book;
   const at = steps.indexOf(step);
   const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];

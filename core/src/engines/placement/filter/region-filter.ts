@@ -5,11 +5,11 @@ import { isRegionSatisfied } from '../fit/region-fit';
 import type { ClusterView } from '../model/cluster-view';
 import { isLearner, type Region } from '../model/region';
 import { initialRegionCount } from '../store/state';
-import type { Refusal } from './store-filter';
+import type { FilterResult } from './store-filter';
 
 export interface RegionFilter {
   readonly name: string;
-  readonly select: (view: ClusterView, region: Region) => Refusal;
+  readonly select: (view: ClusterView, region: Region) => FilterResult;
 }
 
 /** PD treats a Region of this size or less as empty. */
@@ -66,7 +66,11 @@ export const snapshotSenderFilter: RegionFilter = {
 };
 
 /** Returns the code of the first filter that refuses the Region, or undefined. */
-export function regionRefusal(view: ClusterView, region: Region, filters: readonly RegionFilter[]): Refusal {
+export function regionRefusal(
+  view: ClusterView,
+  region: Region,
+  filters: readonly RegionFilter[],
+): FilterResult {
   for (const { select } of filters) {
     const code = select(view, region);
     if (code !== undefined) return code;

@@ -6,18 +6,18 @@ import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import type { Direction, Figures, RefusalCode } from '../trace';
 
-export type Refusal = RefusalCode | undefined;
+export type FilterResult = RefusalCode | undefined;
 
 export interface StoreFilter {
   readonly name: string;
   /** Returns undefined if the store may be a source. */
-  readonly source: (view: ClusterView, store: Store) => Refusal;
-  readonly target: (view: ClusterView, store: Store) => Refusal;
+  readonly source: (view: ClusterView, store: Store) => FilterResult;
+  readonly target: (view: ClusterView, store: Store) => FilterResult;
   readonly figures?: (view: ClusterView, store: Store, code: RefusalCode) => Figures;
 }
 
 /** Accepts every source, for filters that check only targets. */
-export const anySource = (): Refusal => undefined;
+export const anySource = (): FilterResult => undefined;
 
 export function passes(
   view: ClusterView,

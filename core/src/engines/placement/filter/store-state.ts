@@ -6,7 +6,7 @@ import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { disconnectedAfterMs, downTimeMs, isDisconnected } from '../store/state';
 import type { Figures, RefusalCode } from '../trace';
-import type { Refusal, StoreFilter } from './store-filter';
+import type { FilterResult, StoreFilter } from './store-filter';
 
 export interface StateUse {
   readonly transferLeader?: boolean;
@@ -114,7 +114,7 @@ export function storeStateFilter(use: StateUse): StoreFilter {
     const asked = codes
       .map((code) => ({ code, ...conditions[code] }))
       .filter(({ isTemporary }) => !isTemporary || use.allowTemporaryStates !== true);
-    return (view: ClusterView, store: Store): Refusal => {
+    return (view: ClusterView, store: Store): FilterResult => {
       for (const { holds, code } of asked) if (holds(view, store)) return code;
       return undefined;
     };

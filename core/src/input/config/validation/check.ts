@@ -13,11 +13,11 @@ export interface Check {
   readonly until?: readonly string[];
   /** The code of the rule that reports a failure. The default is `config/contradiction`. */
   readonly code?: string;
-  readonly judge: (values: InForce) => Refusal | undefined;
+  readonly judge: (values: InForce) => ConfigRefusal | undefined;
 }
 
 /** The reason why a server rejects a configuration. It has no positions, so equal configurations can share it. */
-export interface Refusal {
+export interface ConfigRefusal {
   /** The message. The hole `{program}` is filled in later. */
   readonly template: Template;
   readonly args?: Arguments;

@@ -5,7 +5,7 @@ import { broughtBy, ltsReleases } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../../formats/keys';
-import type { Change, Check, Refusal } from './check';
+import type { Change, Check, ConfigRefusal } from './check';
 import { type InForce, statedKeys } from './in-force';
 
 /** The checks of a server in the order of its validation. */
@@ -26,7 +26,7 @@ export function validationOf(checks: readonly Check[]): Validation {
   return { checks, readersOf };
 }
 
-export interface Refused extends Refusal {
+export interface Refused extends ConfigRefusal {
   readonly check: Check;
   /** The keys in the files that are involved. There is at least one. */
   readonly keys: readonly string[];
@@ -65,7 +65,7 @@ export function validate(validation: Validation, values: InForce, over?: Overlay
 const likelyReleases = ltsReleases.slice(0, 3);
 
 /** Downgrades a failure to information if the version is a guess and another likely version accepts the settings. */
-function doubted({ check, template, args }: Refused, values: InForce): Partial<Refusal> {
+function doubted({ check, template, args }: Refused, values: InForce): Partial<ConfigRefusal> {
   if (!values.config.guessed) return {};
   const accepting = likelyReleases.find(
     (version) =>

@@ -4,9 +4,9 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import type { RuleContext } from '../../context';
 import { related } from '../../messages';
 import type { Violation } from '../../rule';
-import { typedSetting } from '../../settings';
+import { scalarSetting } from '../../settings';
+import { divideMemoryFix } from './divide-memory';
 import { cacheKey, usualCacheShare } from './settings';
-import { shareOut } from './share-out';
 import { memoryShortages } from './shortages';
 
 /** Yields each configured block cache that is too large for its process or Pod, as a violation without a template. */
@@ -14,7 +14,7 @@ export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
   for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
     const [{ taker, bytes, ofBytes }] = shortages;
     const [at, limit] = [
-      typedSetting(cluster, taker.instance, cacheKey),
+      scalarSetting(cluster, taker.instance, cacheKey),
       taker.instance.resources.memoryBytes,
     ];
     if (at === undefined || limit?.at === undefined) continue;
@@ -30,7 +30,7 @@ export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
         usual: Math.round(usual * 100),
       },
       related: [related(limit.at, tr('The memory limit.'))],
-      fixes: shareOut(cluster, context, shortages),
+      fixes: divideMemoryFix(cluster, context, shortages),
     };
     yield { share, violation };
   }

@@ -14,7 +14,7 @@ import {
   worstExcessFirst,
 } from '../../../model/sizing/memory/machines';
 import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings';
-import { typedSetting } from '../../settings';
+import { scalarSetting } from '../../settings';
 import { cacheKey, limitKeys, memoryLeast, usageLimitKey } from './settings';
 
 /** What is too large: a block cache for its process's limit, all caches for their machine, or the processes together. */
@@ -43,7 +43,7 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
     cause === 'caches' ? cacheBytesOf(one) : (one.needs.limitBytes ?? one.needs.bytes);
   const taker = capped ?? budget.processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
   const isCap = capped !== undefined || (budget.processes.length === 1 && taker.capBytes === ofBytes);
-  const cache = typedSetting(cluster, taker.instance, cacheKey);
+  const cache = scalarSetting(cluster, taker.instance, cacheKey);
   return cause === 'processes' || (isCap && cache === undefined)
     ? { topic: 'processes', budget, taker, typed: deciding(cluster, taker), ...excess }
     : {
@@ -58,7 +58,7 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
 
 function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
   const settings = [inMemoryKey, blobCacheKey, limitKeys[instance.role], cacheKey].map(
-    (key) => key && typedSetting(cluster, instance, key),
+    (key) => key && scalarSetting(cluster, instance, key),
   );
   return settings.find(Boolean) || (capBytes === undefined ? undefined : instance.resources.memoryBytes?.at);
 }
@@ -68,5 +68,5 @@ function hasOwnRule(cluster: Cluster, { taker: { instance, needs }, ofBytes }: M
   if (cluster.kubernetes !== undefined && ofBytes < memoryLeast) return true;
   const isAbove =
     (needs.limitBytes ?? 0) > (instance.resources.memoryBytes?.value ?? Number.POSITIVE_INFINITY);
-  return isAbove && instance.role === 'tikv' && typedSetting(cluster, instance, usageLimitKey) !== undefined;
+  return isAbove && instance.role === 'tikv' && scalarSetting(cluster, instance, usageLimitKey) !== undefined;
 }

@@ -5,7 +5,7 @@
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, tr } from '../../../../base/messages/message';
-import { type Check, must, type Refusal, when } from '../check';
+import { type Check, type ConfigRefusal, must, when } from '../check';
 import { type InForce, numberOf } from '../in-force';
 import { printAmount, type Term } from '../terms';
 import { gib, isPartitioned, mib, since } from './conditions';
@@ -91,7 +91,7 @@ function partsOf(cache: Cache, buffers: number): Message {
     : message(messages.withBuffers, { cache: cache.text, buffers: print(buffers) });
 }
 
-function aboveMemory(values: InForce): Refusal | undefined {
+function aboveMemory(values: InForce): ConfigRefusal | undefined {
   const [limit, memory] = [numberOf(values, limitKey), values.machine.memoryBytes];
   if (!(limit > memory)) return undefined;
   return {
@@ -101,7 +101,7 @@ function aboveMemory(values: InForce): Refusal | undefined {
   };
 }
 
-function belowCache(values: InForce): Refusal | undefined {
+function belowCache(values: InForce): ConfigRefusal | undefined {
   const limit = numberOf(values, limitKey);
   const memory = values.machine.leastMemoryBytes;
   const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
@@ -122,7 +122,7 @@ function belowCache(values: InForce): Refusal | undefined {
 }
 
 /** Checks the default limit. If no limit is set, TiKV derives it from the cache and caps it at the memory. */
-function aboveUsualLimit(values: InForce): Refusal | undefined {
+function aboveUsualLimit(values: InForce): ConfigRefusal | undefined {
   const memory = values.machine.memoryBytes;
   const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
   // The rules on block caches report a capacity that is too large by itself.

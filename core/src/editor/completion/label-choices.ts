@@ -4,12 +4,12 @@ import { following, sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, peers } from '../context/context';
+import { type CursorContext, otherInstances } from '../context/context';
 
 /** The most values that are offered as choices. */
 const valuesMost = 9;
 
-interface Page {
+interface LabelChoices {
   /** The label's value on each machine, taken from the first instance there that has one. */
   readonly byHost: ReadonlyMap<string, string>;
   /** The values to offer for a machine that does not have the label yet. */
@@ -27,13 +27,13 @@ export function labelValuesFor(
   isFinest: boolean,
   host: string | undefined,
 ): readonly string[] {
-  const page = pageOf(peers(context), JSON.stringify([key, server.name, isFinest]));
+  const page = labelChoicesOf(otherInstances(context), JSON.stringify([key, server.name, isFinest]));
   const own = host === undefined ? undefined : page.byHost.get(host);
   return own === undefined ? page.elsewhere : [own];
 }
 
 /** Returns the values of one label. `given` is the JSON of the label key, the section name and `isFinest`. */
-const pageOf = rememberedOver((all: readonly Instance[], given: string): Page => {
+const labelChoicesOf = rememberedOver((all: readonly Instance[], given: string): LabelChoices => {
   const [key, home, isFinest] = JSON.parse(given) as [string, string, boolean];
   const byHost = new Map<string, string>();
   const hostOfValue = new Map<string, string>();

@@ -1,11 +1,11 @@
 /**
- * Decides whether one label value is a slip, that is, a typo for another value. Members of a series are not slips:
- * `h1` and `h2`, `rack-a` and `rack-b`, or `10-0-1-1` and `10-0-1-2` are one character apart on purpose.
+ * Decides whether one label value is a typo for another value. Members of a series are not typos: `h1` and `h2`,
+ * `rack-a` and `rack-b`, or `10-0-1-1` and `10-0-1-2` are one character apart on purpose.
  */
 import { editDistance } from '../../base/collections/nearest-words';
 
 /** Returns true if `v` is `w` with one letter or separator inserted, omitted, swapped or mistyped, outside a series. */
-export function isSlip(v: string, w: string): boolean {
+export function isValueTypo(v: string, w: string): boolean {
   const [a, b] = [v.toLowerCase(), w.toLowerCase()];
   if (a === b || Math.abs(a.length - b.length) > 1 || shapeOf(a) === shapeOf(b) || editDistance(a, b) !== 1)
     return false;
@@ -18,9 +18,9 @@ export function isSlip(v: string, w: string): boolean {
   return /[a-z]/.test(x) && /[a-z]/.test(y) && inWord(a, at) && inWord(b, at);
 }
 
-/** Returns true for a slip that needs no further evidence: it is in a separator, or in a word of four or more letters. */
-export function isPlainSlip(v: string, w: string): boolean {
-  if (!isSlip(v, w)) return false;
+/** Returns true for a typo that needs no further evidence: it is in a separator, or in a word of four or more letters. */
+export function isObviousTypo(v: string, w: string): boolean {
+  if (!isValueTypo(v, w)) return false;
   const [a, b] = [v.toLowerCase(), w.toLowerCase()];
   const at = firstDifference(a, b);
   const longer = a.length >= b.length ? a : b;

@@ -1,4 +1,4 @@
-/** Counts and caches the field values of the other instances in a section. These counts are the section's habits. */
+/** Counts and caches which fields the other instances of a section set, and to which values. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -7,10 +7,10 @@ import { holdsSecret } from '../../base/secrets/in-tree';
 import { asScalar, entries } from '../../base/text/tree/walk';
 import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, sectionPeers } from '../context/context';
+import { type CursorContext, othersInSection } from '../context/context';
 
 /** A scalar value of a field, with the number of instances that have it. */
-export interface HabitValue {
+export interface CountedValue {
   readonly text: string;
   /** The value as written in the file, including quotes. */
   readonly source: string;
@@ -19,18 +19,18 @@ export interface HabitValue {
   readonly count: number;
 }
 
-interface Habits {
+interface FieldUsage {
   readonly all: readonly EffectiveInstance[];
   /** The number of instances that set each field. */
   readonly counts: ReadonlyMap<string, number>;
-  readonly values: Map<string, readonly HabitValue[]>;
+  readonly values: Map<string, readonly CountedValue[]>;
 }
 
-function habitsOf(context: CursorContext, server: ServerSection): Habits {
-  return habitsOfAll(sectionPeers(context, server));
+function fieldUsageOf(context: CursorContext, server: ServerSection): FieldUsage {
+  return fieldUsageOfAll(othersInSection(context, server));
 }
 
-const habitsOfAll = rememberedOver((all: readonly EffectiveInstance[]): Habits => {
+const fieldUsageOfAll = rememberedOver((all: readonly EffectiveInstance[]): FieldUsage => {
   const counts = new Map<string, number>();
   for (const { node } of all) {
     for (const { key } of node.pairs) counts.set(key.text, (counts.get(key.text) ?? 0) + 1);
@@ -40,12 +40,12 @@ const habitsOfAll = rememberedOver((all: readonly EffectiveInstance[]): Habits =
 
 /** Returns the number of other instances in the section that set each field. */
 export function usage(context: CursorContext, server: ServerSection): ReadonlyMap<string, number> {
-  return habitsOf(context, server).counts;
+  return fieldUsageOf(context, server).counts;
 }
 
 /** Returns true if at least half of the section's other instances, and at least one, set the field. */
 export function isUsual(context: CursorContext, server: ServerSection, field: string): boolean {
-  const { all, counts } = habitsOf(context, server);
+  const { all, counts } = fieldUsageOf(context, server);
   const count = counts.get(field) ?? 0;
   return count > 0 && count * 2 >= all.length;
 }
@@ -55,22 +55,22 @@ export function valuesOf(
   context: CursorContext,
   server: ServerSection,
   field: string,
-): readonly HabitValue[] {
-  const { all, values } = habitsOf(context, server);
+): readonly CountedValue[] {
+  const { all, values } = fieldUsageOf(context, server);
   return cached(values, field, () => countValues(all, server.mainPort, field));
 }
 
 /** Groups the values by `keyOf`, and returns the number of instances in each group. */
 export function countsBy<Key>(
-  values: readonly HabitValue[],
-  keyOf: (value: HabitValue) => Key,
+  values: readonly CountedValue[],
+  keyOf: (value: CountedValue) => Key,
 ): Map<Key, number> {
   return new Map(
     [...groupBy(values, keyOf)].map(([key, alike]) => [key, sum(alike.map(({ count }) => count))]),
   );
 }
 
-interface Counted extends HabitValue {
+interface Counted extends CountedValue {
   count: number;
 }
 
@@ -78,7 +78,7 @@ function countValues(
   all: readonly EffectiveInstance[],
   mainPort: string,
   field: string,
-): readonly HabitValue[] {
+): readonly CountedValue[] {
   const byPort = new Map<number, Map<string, Counted>>();
   for (const { node, values } of all) {
     const scalar = asScalar(entries(node).find(({ key }) => key.text === field)?.value);

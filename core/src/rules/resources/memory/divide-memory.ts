@@ -19,7 +19,7 @@ import {
 } from '../../../model/sizing/memory/machines';
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
-import { typedSetting } from '../../settings';
+import { scalarSetting } from '../../settings';
 import { cacheKey, limitKeys, usageLimitKey, usualCacheShare } from './settings';
 import type { MemoryShortage } from './shortages';
 import { type NewSize, processLimit, writeSizes } from './write-sizes';
@@ -45,7 +45,7 @@ const [buffersKey, buffersShare] = ['rocksdb.write-buffer-limit', 0.2];
 const leastBytes = 256 * 2 ** 20;
 
 /** Returns a fix that lowers caches and limits. It has no edits unless they mend these budgets and worsen no other. */
-export function shareOut(
+export function divideMemoryFix(
   cluster: Cluster,
   { plan, tryEdits }: RuleContext,
   shortages: readonly [MemoryShortage, ...MemoryShortage[]],
@@ -56,7 +56,7 @@ export function shareOut(
     const [{ typed }] = shortages;
     // A shared setting must fit all machines that use it, including those that another finding reports.
     const readsLine = (instance: Instance) =>
-      typed !== undefined && typedSetting(cluster, instance, cacheKey) === typed;
+      typed !== undefined && scalarSetting(cluster, instance, cacheKey) === typed;
     const sharing = idleMemoryBudgets(cluster, plan).filter(
       ({ excesses, instances }) => excesses.length > 0 && instances.some(readsLine),
     );
@@ -113,7 +113,7 @@ function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSi
     );
     return [
       ...lower(cacheKey, cache, cacheBytesOf(taker) || Number.POSITIVE_INFINITY),
-      ...(typedSetting(cluster, instance, usageLimitKey) ? lower(usageLimitKey, bytes) : []),
+      ...(scalarSetting(cluster, instance, usageLimitKey) ? lower(usageLimitKey, bytes) : []),
       ...(isPartitioned
         ? lower(buffersKey, buffersShare * memory, needs.sheet.value('tikv_memtables')?.mid)
         : []),

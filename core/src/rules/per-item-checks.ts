@@ -14,16 +14,16 @@ type Judged = { readonly judge: number } & (
  * list serves all judges. Results are cached for each item, because a keystroke changes one item of a thousand. An
  * exception is rethrown only in the rule of the judge that threw it.
  */
-export function sweeper<Item extends object>() {
+export function perItemChecks<Item extends object>() {
   const judges: Judge<Item>[] = [];
   const kept = new WeakMap<Item, readonly Judged[]>();
   const each = rememberedEach<Item, readonly Judged[]>();
   const swept = new WeakMap<readonly Item[], readonly (readonly Judged[])[]>();
 
-  function saidOf(item: Item): readonly Judged[] {
+  function resultsOfItem(item: Item): readonly Judged[] {
     const before = kept.get(item);
     if (before !== undefined) return before;
-    const heard = judges.map((judge, at) => hear(judge, at, item)).filter((each) => each !== undefined);
+    const heard = judges.map((judge, at) => runJudge(judge, at, item)).filter((each) => each !== undefined);
     const stated = heard.length === 0 ? nothing : heard;
     kept.set(item, stated);
     return stated;
@@ -33,7 +33,7 @@ export function sweeper<Item extends object>() {
     const before = swept.get(items);
     if (before !== undefined) return before;
     const byJudge: Judged[][] = judges.map(() => []);
-    for (const all of each(items, judges.length, saidOf)) {
+    for (const all of each(items, judges.length, resultsOfItem)) {
       for (const stated of all) byJudge[stated.judge]?.push(stated);
     }
     swept.set(items, byJudge);
@@ -54,7 +54,7 @@ export function sweeper<Item extends object>() {
 /** An empty list that the items without results share. */
 const nothing: readonly Judged[] = [];
 
-function hear<Item>(judge: Judge<Item>, at: number, item: Item): Judged | undefined {
+function runJudge<Item>(judge: Judge<Item>, at: number, item: Item): Judged | undefined {
   let violations: Violation[] | undefined;
   try {
     for (const violation of judge(item)) violations = [...(violations ?? []), violation];

@@ -23,7 +23,7 @@ const messages = {
 };
 
 /** Returns a sentence for each reason, or none if the store accepts peers and leaders. Dumped Regions are ignored. */
-export function storeDoubts(
+export function storeRestrictions(
   cluster: Cluster,
   plan: Plan | undefined,
   instance: Instance,
