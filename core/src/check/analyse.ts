@@ -196,7 +196,7 @@ function compareText(a: string, b: string): number {
 /** Returns true for the rules that report errors in the files. A current outage is not such an error. */
 const isErrorRule = (rule: Rule) => rule.severity === 'error' && rule !== offlineNow;
 
-/** Returns the findings of the error rules. The cache is shared by `clusterErrors` and `clusterTroubles`. */
+/** Returns the findings of the error rules, cached for `clusterErrors` and `clusterErrorsAndWarnings`. */
 const ofErrorRules = rememberedPair((cluster: Cluster, workspace: Workspace) =>
   ofRules(cluster, workspace, catalogue.filter(isErrorRule)),
 );
