@@ -27,7 +27,7 @@ import { simulate } from './simulate';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
 
-/** What both hosts share: everything but how the server is reached. */
+/** Sets up the extension. Desktop and browser share this code, and differ only in how `createClient` reaches the server. */
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   const status = new TopologyStatus();
   const notes = new SectionNotes();
@@ -39,7 +39,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       reports.analysed(params.uri);
     },
     (document, lenses) => {
-      // The outcome of a simulation takes the place of the notes.
+      // Hide the section notes while the outcome of a simulation is displayed.
       notes.show(document, outcomes.captionOf(document.uri) === undefined ? lenses : []);
       return besideOutcome(outcomes, document.uri, lenses);
     },
@@ -59,7 +59,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     () => reports.activeCluster ?? imports.activeCluster ?? form.activeCluster,
   );
 
-  // The editor says nothing when a command fails that a page has started.
+  // Catch and report errors here, because VS Code stays silent if a command that a page started fails.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
     editorCommands.registerCommand(command, async (...args: unknown[]) => {
       try {
@@ -108,7 +108,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     changes.register(),
     form.register(),
     workspace.onDidGrantWorkspaceTrust(() => session.sendTrust()),
-    // The session has logged why a start failed; the next command tries again.
+    // The session has already logged why the start failed. The next command tries again.
     whenTopologyAppears(() => void session.start().catch(() => undefined)),
   );
 }

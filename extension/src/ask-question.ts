@@ -1,22 +1,22 @@
-/** Asks the questions of *New Topology…* in quick picks. */
+/** This module asks the questions of *New Topology…* in quick picks. */
 import { QuickInputButtons, type QuickPickItem, ThemeIcon, window } from 'vscode';
 import type { TopologyQuestion } from '../../server/src/protocol/requests';
 import { askEach, goBack, type Next } from '../webview/acts/questions';
 
 interface Answer extends QuickPickItem {
   readonly value: string;
-  /** It was typed, and the server refuses it. */
+  /** True for a typed answer that the server has refused. */
   readonly isRefused?: boolean;
 }
 
-/** Asks until `next` has no more questions, and returns what it has then. Returns undefined if the reader gives up. */
+/** Asks questions until `next` has no more, and returns its final result. Returns undefined if the user cancels. */
 export function askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined> {
-  // A question that comes again starts with what was last chosen or typed for it.
+  // A question that is asked again starts with the value last chosen or typed for it.
   const drafts = new Map<string, string>();
   return askEach(next, (question, problemOf) => askQuestion(question, drafts, problemOf));
 }
 
-/** Lets the reader choose, or type where that is allowed. Nothing where they give up. */
+/** Shows one question, with free text input if it has a hint. Returns undefined if the user cancels. */
 function askQuestion(
   { id, title, choices, suggested, hint, problem, step, steps }: TopologyQuestion,
   drafts: Map<string, string>,
@@ -71,7 +71,7 @@ function askQuestion(
     pick.onDidAccept(() => {
       const [active] = pick.activeItems;
       const typed = hint === undefined ? '' : pick.value.trim();
-      // The list may lag behind a fast typist, so the box counts unless a choice is active.
+      // The list may lag behind fast typing, so use the typed text unless one of the fixed choices is active.
       if (active !== undefined && items.includes(active)) end(active.value);
       else if (typed !== '' && !(active?.isRefused && active.value === typed)) end(typed);
     });

@@ -1,6 +1,6 @@
 import type { CompletionItem, CompletionList } from 'vscode';
 
-/** Behind a key that is just written its values are wanted: the editor asks for them at once. */
+/** Makes each completion that inserts a key trigger suggestions again, so that the key's values are offered at once. */
 export function askForValues(
   completed: CompletionItem[] | CompletionList | null | undefined,
 ): CompletionItem[] | CompletionList | null | undefined {

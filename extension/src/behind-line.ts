@@ -9,7 +9,7 @@ import {
   ThemeColor,
 } from 'vscode';
 
-/** Returns the look of a text behind a line, in a colour of the editor's theme. */
+/** Returns the decoration style for a text after the end of a line, in a colour of the editor's theme. */
 export function lookBehindLine(
   colour: string,
   style: ThemableDecorationAttachmentRenderOptions = {},
@@ -21,7 +21,10 @@ export function lookBehindLine(
   };
 }
 
-/** Places a text behind a line, on its last character: an empty range at its end would move down with a line break typed there. */
+/**
+ * Returns a decoration that shows a text after a line. It covers the last character, because an empty range at the
+ * end would move down with a line break typed there.
+ */
 export function behindLine(document: TextDocument, line: number, text: string): DecorationOptions {
   const end = document.validatePosition(new Position(line, Number.MAX_SAFE_INTEGER));
   return {

@@ -5,7 +5,7 @@ import {
   RevealOutputChannelOn,
 } from 'vscode-languageclient/browser';
 
-/** The language server as a web worker, where VS Code itself runs in a browser. */
+/** Creates a client that runs the language server as a web worker, for VS Code in a browser. */
 export async function createClient(
   context: ExtensionContext,
   options: LanguageClientOptions,

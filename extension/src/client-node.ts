@@ -6,7 +6,7 @@ import {
   TransportKind,
 } from 'vscode-languageclient/node';
 
-/** The language server as a process of its own, on the Node that VS Code brings along. */
+/** Creates a client that runs the language server as a separate process, on the Node that ships with VS Code. */
 export async function createClient(
   context: ExtensionContext,
   options: LanguageClientOptions,

@@ -32,19 +32,19 @@ import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
 import { syncOnlyOurs } from './synchronization';
 
-/** Only for the compiler: the library's own would have to be loaded before the first start. */
+/** Returns a dummy `ProgressType` for the compiler. The real class would load the LSP library before the server starts. */
 const progressOf = <Value>(): ProgressType<Value> => ({ __: undefined, _pr: undefined });
 const workDone = progressOf<{ readonly percentage?: number; readonly message?: string }>();
 
-/** Makes the client of one host: a process beside VS Code's own, or a worker in the browser. */
+/** Creates the language client for one host: with a separate process on the desktop, or with a worker in the browser. */
 export type CreateClient = (
   context: ExtensionContext,
   options: LanguageClientOptions,
 ) => Promise<BaseLanguageClient>;
 
 /**
- * The language server, from the first topology on. Nothing of the protocol's library is loaded before
- * `start`, so that other YAML files cost nothing.
+ * The extension's connection to the language server. The LSP library is not loaded before `start`, so unrelated YAML
+ * files cause no overhead.
  */
 export class Session implements Disposable {
   readonly output: LogOutputChannel = window.createOutputChannel('Regionwise', { log: true });
@@ -61,7 +61,7 @@ export class Session implements Disposable {
     private readonly simulated: () => readonly SimulatedDown[],
   ) {}
 
-  /** Starts the server, or waits for the start that is under way. A failed start may be tried again. */
+  /** Starts the server, or waits for a start in progress. A failed start may be tried again. */
   start(): Promise<BaseLanguageClient> {
     this.started ??= this.connect().catch((error: unknown) => {
       this.started = undefined;
@@ -71,24 +71,24 @@ export class Session implements Disposable {
     return this.started;
   }
 
-  /** Ends the server and starts it anew; documents that are open are handed over again. */
+  /** Stops the server and starts it again. The open documents are sent to the new server. */
   async restart(): Promise<void> {
     await this.stop();
     await this.start();
   }
 
-  /** Sends one of our own requests, starting the server where need be. */
+  /** Sends a custom request, and first starts the server if necessary. */
   async request<Answer>(method: string, params: object, token?: CancellationToken): Promise<Answer> {
     const client = await this.start();
-    // An argument that is there but undefined would be sent as a second parameter.
+    // An explicit `undefined` token would be sent as a second parameter.
     return token === undefined
       ? client.sendRequest<Answer>(method, params)
       : client.sendRequest<Answer>(method, params, token);
   }
 
   /**
-   * Sends a request that may take long, with a notification that says how far it is and can cancel it. Null where the reader
-   * has cancelled it, has asked anew, or has been told that there is no answer.
+   * Sends a slow request with a cancellable progress notification. Returns null if the user cancels, if a newer
+   * request replaces it, or if the server has no answer. In the last case, an error is shown.
    */
   async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer | null> {
     const client = await this.start();
@@ -115,7 +115,7 @@ export class Session implements Disposable {
     });
   }
 
-  /** Sends a request whose answer comes in growing parts before it is whole. The caller shows that it is under way. */
+  /** Sends a request that reports partial answers before the final one. The caller is responsible for showing progress. */
   async requestInParts<Answer>(
     method: string,
     params: object,
@@ -146,7 +146,7 @@ export class Session implements Disposable {
     }
   }
 
-  /** From now on the server may run git. */
+  /** Tells the server that the workspace is now trusted, so that it may run git. */
   async sendTrust(): Promise<void> {
     const client = await this.started?.catch(() => undefined);
     await client?.sendNotification(trustNotification);
@@ -205,14 +205,15 @@ export class Session implements Disposable {
           const lenses = await next(document, token);
           if (token.isCancellationRequested) return lenses;
           const shown = this.chooseLenses(document, lenses ?? []);
-          // The status bar has the verdict of a lens, also of one that is not shown.
+          // Resolve hidden lenses too, because resolving a lens also updates the verdict in the status bar.
           for (const lens of lenses ?? [])
             if (!lens.isResolved && !shown.includes(lens)) void this.resolve(lens);
           return shown.map((lens) => this.lensCommands.keep(lens));
         },
         resolveCodeLens: async (lens, token, next) =>
           this.lensCommands.keep((await next(lens, token)) ?? lens),
-        // The hover of a machine counts what is down in the simulation on show.
+        // Add the displayed simulations to hover requests, so that a machine's hover accounts for what they take
+        // down.
         sendRequest: (type, params, token, next) => {
           const isHover = typeof type !== 'string' && type.method === 'textDocument/hover';
           return next(type, isHover && params ? { ...params, simulated: this.simulated() } : params, token);

@@ -1,7 +1,7 @@
 import { type Position, Range, type TextDocument } from 'vscode';
 import { type Detected, detect, detectPolicies, detectRules, ruleHead } from './detect';
 
-/** What an open document looks like. Of JSON, which may have any length, only the head is copied. */
+/** Guesses the kind of an open document. Only the beginning of JSON is examined, because such files can be very long. */
 export function detectIn(document: TextDocument): Detected {
   switch (document.languageId) {
     case 'json':

@@ -1,10 +1,11 @@
 /**
- * A cheap look at a text: may it be a cluster of TiDB's, its placement rules or its policies? It decides only whether the language server is worth
- * starting; what a file is, the server says. So it looks for words, not for structure: a topology under an
- * unusual indent or with an error in it must still be found, and a false alarm costs one idle process.
+ * This module cheaply guesses whether a text is a TiDB topology, placement rules or placement policies. The guess
+ * only decides whether to start the language server, which then determines the real kind. It looks for keywords
+ * rather than structure, so that it also finds a topology with unusual indentation or an error. A false positive
+ * costs one idle process.
  */
 
-/** The sections of TiUP's topology that name a component; a file with none of them has nothing to plan. */
+/** The sections of a TiUP topology that list a component. A file without any of them is not a topology. */
 const tiupSections = [
   'pd_servers',
   'tso_servers',
@@ -21,38 +22,41 @@ const tiupSections = [
   'tici_servers',
 ];
 
-/** At a key's place (start of a line, or after `{`, `,`, `-`), also with the full-width colon of a slip. */
+/**
+ * Matches such a section as a key: at the start of a line or after `{`, `,` or `-`. A mistyped full-width colon
+ * counts too.
+ */
 const tiupKey = new RegExp(
   `(?:^|[{,-])[ \\t\uFEFF]*["']?(?:${tiupSections.join('|')})["']?[ \\t]*[:\\uff1a]`,
   'm',
 );
 
-/** Version 1 has one kind; version 2 of TiDB Operator has an API group of its own. */
+/** Matches the kind of TiDB Operator 1, or the API group of TiDB Operator 2. */
 const operatorKey =
   /^[ \t-]*["']?(?:kind["']?[ \t]*:[ \t]*["']?TidbCluster\b|apiVersion["']?[ \t]*:[ \t]*["']?core\.pingcap\.com\/)/m;
 
-/** Our own files are known by their names, since one begins them empty. */
+/** Matches the names of plans and scenarios. They are recognised by name, because they start out empty. */
 const ownNames = /\.(plan|scenario)\.ya?ml$/i;
 
-/**
- * An empty file may become anything: it gets whole topologies to choose from. Files and folders that begin with a dot
- * are other tools'.
- */
+/** Matches an empty file, for which whole topologies are offered. Paths with a leading dot belong to other tools. */
 const empty = /^\uFEFF?(?:[ \t]*(?:#[^\n]*)?(?:\r?\n|$))*$/;
 const othersPath = /(?:^|\/)\.[^/]/;
 
-/** PD's rules: words that few others use, or a group and a role near one another; a rule group has three keys. */
+/**
+ * Matches PD's placement rules by a distinctive key, by a group and a role close together, or by the keys of a rule
+ * group.
+ */
 const ruleWords =
   /"(?:label_constraints|location_labels|group_override)"\s*:|"group_id"[^{}]{0,400}"role"\s*:\s*"|"role"\s*:\s*"[^{}]{0,400}"group_id"|^\s*\[?\s*\{\s*"id"[^{}]{0,200}"override"\s*:\s*(?:true|false)\s*\}/;
 
-/** The first rule of a file stands near its start; other JSON may have any length. */
+/** The number of characters of JSON that are examined. The first rule of a file is near its start. */
 export const ruleHead = 16_384;
 
 const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
 
 export type Detected = 'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'rules' | 'policies' | 'none';
 
-/** Says what a YAML text looks like. Linear in its length. */
+/** Guesses the kind of a YAML text, in time linear in its length. */
 export function detect(text: string, path = ''): Detected {
   const own = ownNames.exec(path)?.[1]?.toLowerCase();
   if (own !== undefined) return own === 'plan' ? 'plan' : 'scenario';
@@ -61,12 +65,12 @@ export function detect(text: string, path = ''): Detected {
   return empty.test(text) && !othersPath.test(path) ? 'empty' : 'none';
 }
 
-/** Whether a JSON text looks like placement rules. */
+/** Returns `rules` if a JSON text looks like placement rules, and otherwise `none`. */
 export function detectRules(text: string): Detected {
   return ruleWords.test(text.slice(0, ruleHead)) ? 'rules' : 'none';
 }
 
-/** Whether a SQL text speaks of placement policies or sets TiFlash replicas. */
+/** Returns `policies` if a SQL text mentions placement policies or sets TiFlash replicas, and otherwise `none`. */
 export function detectPolicies(text: string): Detected {
   return policyWords.test(text) ? 'policies' : 'none';
 }

@@ -5,10 +5,10 @@ import { type CodeLens, type Disposable, commands as editorCommands } from 'vsco
  * click on a lens that is still drawn after an edit would end in "Actual command not found".
  */
 export class LensCommands implements Disposable {
-  /** By the command with its arguments, of which a file has only a few. */
+  /** The registered commands, by original command and arguments. A file has only a few distinct ones. */
   private readonly registered = new Map<string, { readonly id: string; readonly handle: Disposable }>();
 
-  /** Changes the lens in place, since the language client keeps its own data there. */
+  /** Replaces the command of a lens. It changes the lens in place, because the language client stores its own data there. */
   keep(lens: CodeLens): CodeLens {
     if (!lens.command?.arguments?.length) return lens;
     const { command, title, arguments: args } = lens.command;

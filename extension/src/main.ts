@@ -1,7 +1,7 @@
 import type { ExtensionContext } from 'vscode';
 import { activateRegionwise } from './activate';
 
-/** The entry of both hosts; each loads only its own client. A worker of a browser has no versions of Node's. */
+/** Activates the extension on the desktop or in a browser, loading only that host's client. A browser has no `process`. */
 export function activate(context: ExtensionContext): void {
   const inNode = typeof process === 'object' && process.versions?.node !== undefined;
   activateRegionwise(context, async (...args) => {

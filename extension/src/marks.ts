@@ -1,8 +1,8 @@
-/** Marks on lines of a text, found again in the text as it is now. Lines from 0. */
+/** This module tracks marks on the lines of a text across edits. Lines are counted from 0. */
 
 /**
- * The marks on the lines where they belong after any number of edits. It compares the two texts, so an edit that is undone
- * leaves no trace. A mark whose line cannot be told from others is gone.
+ * Returns the marks at their lines in the current text. It compares the two texts, so an undone edit leaves no trace.
+ * A mark is dropped if its line cannot be identified.
  */
 export function moveMarks<M extends { readonly line: number }>(
   marks: readonly M[],
@@ -31,7 +31,7 @@ export function moveMarks<M extends { readonly line: number }>(
   });
 }
 
-/** Where the one line with these words is; nothing where there are several or none. */
+/** Returns the index of the only line with this text, or undefined if there are several or none. */
 function onlyIndex(lines: readonly string[], words: string | undefined): number | undefined {
   const found = lines.flatMap((line, index) => (line.trim() === words ? [index] : []));
   return found.length === 1 ? found[0] : undefined;

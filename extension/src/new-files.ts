@@ -1,8 +1,8 @@
-/** Creates files without writing over any. */
+/** This module creates files without overwriting any. */
 import { type TextDocument, Uri, WorkspaceEdit, workspace } from 'vscode';
 import type { NewFile } from '../../server/src/protocol/requests';
 
-/** The folder of a document of the workspace, else the workspace's first. */
+/** Returns the folder of a document in the workspace, or else the first workspace folder. */
 export function folderOf(open: TextDocument | undefined): Uri | undefined {
   const inFolder = open !== undefined && workspace.getWorkspaceFolder(open.uri) !== undefined;
   return inFolder ? Uri.joinPath(open.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
@@ -15,7 +15,7 @@ export async function exists(folder: Uri, path: string): Promise<boolean> {
   );
 }
 
-/** A new file in the folder; without one, or where its name was taken meanwhile, a document without a name. */
+/** Creates a file in the folder. Without a folder, or if the name is taken, opens an untitled document instead. */
 export async function createFile({ name, text }: NewFile, folder: Uri | undefined): Promise<TextDocument> {
   if (folder !== undefined) {
     const uri = Uri.joinPath(folder, name);

@@ -13,13 +13,13 @@ import type { Outcomes } from './outcomes';
 
 const clearCommand = 'regionwise.clearSimulation';
 
-/** While a simulation is on show, the first line of its topology has its verdict and *Clear*. */
+/** Registers the lenses that show a simulation's verdict and *Clear* on the first line of its topology. */
 export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => void): Disposable {
   const changes = new EventEmitter<void>();
   return Disposable.from(
     changes,
     outcomes.onDidChange(() => changes.fire()),
-    // The palette names no topology, and ends all simulations.
+    // From the command palette there is no argument, and all simulations are cleared.
     editorCommands.registerCommand(clearCommand, (uri: unknown) => {
       for (const each of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(each);
     }),
@@ -38,7 +38,7 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
   );
 }
 
-/** The server's lenses without those whose place the simulation takes. */
+/** Returns the server's lenses, without those on the first line while a simulation's lenses are shown there. */
 export function besideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
   return outcomes.captionOf(uri) === undefined ? lenses : lenses.filter(({ range }) => range.start.line > 0);
 }

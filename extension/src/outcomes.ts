@@ -27,10 +27,10 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
   same: 'descriptionForeground',
 };
 
-/** The marks of one file, and the text that they were told of. */
+/** The marks of one file, and the text that their line numbers refer to. */
 interface FileMarks {
   readonly lines: readonly OutcomeLine[];
-  /** Absent until the file is open. */
+  /** The text that the marks refer to. Absent until the file is opened. */
   text?: string;
   textNow?: string;
 }
@@ -38,31 +38,32 @@ interface FileMarks {
 interface Drawn {
   readonly uri: Uri;
   readonly failure: Shown;
-  /** Absent until the answer is there. */
+  /** The simulation's caption. Undefined until the answer has arrived. */
   readonly caption: RunCaption | undefined;
   readonly files: ReadonlyMap<string, FileMarks>;
-  /** The text has changed and nobody plays the failure again: what is drawn would be untrue. */
+  /** True if the text has changed and the failure is not simulated again, so that the marks would be wrong. */
   outdated: boolean;
 }
 
-/** Who plays failures again when a topology changes. */
+/** The component that simulates a failure again after its topology has changed. */
 export interface Rerunner {
-  /** Whether the failure is played again without being asked: its report is in sight. */
+  /** Returns true if the failure is simulated again automatically, because its report is visible. */
   readonly follows: (uri: Uri) => boolean;
   readonly again: (uri: Uri, failure: Shown) => void;
 }
 
 /**
- * What became of the instances, behind their lines. Marks stay at their lines while the text is edited, until the failure is played
- * again; where it is not, they go with a word, and come back when the edit is undone.
+ * Draws the outcome of a simulation after the line of each instance. During edits, the marks follow their lines until
+ * the failure is simulated again. Without such a rerun, they are hidden with a notice, and return if the edit is
+ * undone.
  */
 export class Outcomes implements Disposable {
-  /** By the URI of the topology. */
+  /** The drawn simulations, by the URI of the topology. */
   private readonly drawn = new Map<string, Drawn>();
   private readonly types = new Map<OutcomeLine['state'], TextEditorDecorationType>();
   private readonly subscriptions: Disposable[];
   private readonly changes = new EventEmitter<Uri>();
-  /** Fires with a topology whose outcome was drawn or cleared. */
+  /** Fires with the URI of a topology whose outcome was drawn or cleared. */
   readonly onDidChange = this.changes.event;
 
   constructor(private readonly player: Rerunner) {
@@ -75,29 +76,29 @@ export class Outcomes implements Disposable {
     ];
   }
 
-  /** The failure that is drawn for a topology. */
+  /** Returns the failure that is drawn for a topology. */
   failureOf(uri: Uri): Shown | undefined {
     return this.drawn.get(uri.toString())?.failure;
   }
 
-  /** The failure on show, if it takes parts down so that more can be added to it. */
+  /** Returns the displayed failure if it takes parts down, so that more parts can be added to it. */
   downIn(uri: Uri): Shown | undefined {
     const drawn = this.drawn.get(uri.toString());
     return drawn && !drawn.outdated && takesDown(drawn.failure) ? drawn.failure : undefined;
   }
 
-  /** The topologies that have a simulation. */
+  /** Returns the topologies that have a simulation. */
   topologies(): Uri[] {
     return [...this.drawn.values()].map(({ uri }) => uri);
   }
 
-  /** The verdict of the outcome that is on show for a topology. */
+  /** Returns the caption of the displayed simulation of a topology. */
   captionOf(uri: Uri): RunCaption | undefined {
     const drawn = this.drawn.get(uri.toString());
     return drawn?.outdated ? undefined : drawn?.caption;
   }
 
-  /** What is down in each outcome that is on show. */
+  /** Returns what is down in each displayed simulation. */
   simulated(): SimulatedDown[] {
     return [...this.drawn.values()]
       .filter(({ outdated }) => !outdated)
@@ -113,7 +114,7 @@ export class Outcomes implements Disposable {
   draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[], caption?: RunCaption): void {
     const files = new Map<string, FileMarks>();
     const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
-    // An edit of the scenario outdates the marks too.
+    // Track the scenario file too, because an edit of it also outdates the marks.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
     for (const file of new Set([...lines.map(fileOf), ...scenario])) {
       const stated = lines.filter((line) => fileOf(line) === file);
@@ -152,7 +153,7 @@ export class Outcomes implements Disposable {
       }
       if (drawn.outdated && !was) void this.warnOutdated(drawn);
     }
-    // The editor itself keeps what is drawn at its lines.
+    // Redraw only if the state changed. VS Code itself moves decorations along with their lines.
     if (isOther) this.redraw();
   }
 
@@ -175,7 +176,7 @@ export class Outcomes implements Disposable {
         if (file === undefined || drawn.outdated) return [];
         file.text ??= text;
         file.textNow ??= text;
-        // Changed while it was closed: nobody knows where the lines have gone.
+        // The file changed while it was closed, so the positions of its lines are unknown.
         if (file.textNow !== text) return [];
         return moveMarks(file.lines, file.text, text).map((line) => ({
           line,
@@ -197,7 +198,7 @@ export class Outcomes implements Disposable {
     const known = this.types.get(state);
     if (known !== undefined) return known;
     const made = window.createTextEditorDecorationType({
-      // Italics set a simulation apart from the notes on the real cluster.
+      // Italics distinguish a simulation from the notes about the real cluster.
       ...lookBehindLine(colours[state], { fontStyle: 'italic' }),
       isWholeLine: state === 'failed',
       ...(state === 'failed' ? { opacity: '0.65' } : {}),

@@ -7,7 +7,7 @@ import type {
   ReadFileParams,
 } from '../../server/src/protocol/files';
 
-/** VS Code's names of errors, and the system's. */
+/** The system's error code for each of VS Code's file system errors. */
 const systemCodes: Readonly<Record<string, string>> = {
   FileNotFound: 'ENOENT',
   FileNotADirectory: 'ENOTDIR',
@@ -20,7 +20,7 @@ function withSystemCode(error: unknown): never {
   throw code === undefined ? error : Object.assign(new Error(code), { code });
 }
 
-/** The files wherever the workspace lives: in a folder, on a remote machine, or in a repository in the browser. */
+/** The `Disk` that uses VS Code's file system, so it works locally, on a remote machine and in the browser. */
 const workspaceDisk: Disk<Uri> = {
   stat: async (uri) => {
     const { type, size } = await workspace.fs.stat(uri).then(undefined, withSystemCode);
@@ -36,7 +36,7 @@ export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<Read
   return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
 
-/** Names the files in the folder of an open manifest. */
+/** Lists the files in the folder of an open manifest. Returns null if the folder cannot be listed. */
 export async function listFolder({ uri }: ListFolderParams): Promise<ListFolderAnswer> {
   try {
     const entries = await workspace.fs.readDirectory(Uri.parse(uri, true));

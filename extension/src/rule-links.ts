@@ -1,25 +1,25 @@
 import { commands } from '../../server/src/protocol/requests';
 
-/** The pages of the rules are virtual documents: they need no file and no network. */
+/** The URI scheme of the rule pages. They are virtual documents, which need no file and no network. */
 export const rulePageScheme = 'regionwise-rule';
 
-/** The server writes the link of a diagnostic's code with it: `regionwise-rule:/labels/missing-level.md`. */
+/** The prefix with which the server links a diagnostic's code, as in `regionwise-rule:/labels/missing-level.md`. */
 export const rulePages = `${rulePageScheme}:/`;
 
 const suffix = '.md';
 const link = new RegExp(`\\]\\(${rulePages}([\\w/-]+)\\${suffix}\\)`, 'g');
 
-/** The path of a rule's page. */
+/** Returns the path of a rule's page. */
 export function rulePagePath(code: string): string {
   return `/${code}${suffix}`;
 }
 
-/** The rule whose page stands at a path. */
+/** Returns the code of the rule whose page has this path. */
 export function ruleCode(path: string): string {
   return path.slice(1, -suffix.length);
 }
 
-/** Hovers follow links to commands, but not to a scheme of ours. */
+/** Rewrites links to rule pages as command links, because a hover does not follow links with a custom scheme. */
 export function toCommandLinks(markdown: string): string {
   return markdown.replace(link, (_, code: string) => {
     const args = encodeURIComponent(JSON.stringify([code]));

@@ -8,7 +8,7 @@ import {
 import type { Session } from './client';
 import { createFile } from './new-files';
 
-/** *Save as scenario*: writes a failure beside its topology, and opens the file. */
+/** Runs *Save as scenario*, which writes a failure to a scenario file beside its topology and opens the file. */
 export async function saveScenario(session: Session, topology: Uri, run: Run): Promise<void> {
   const params: SaveScenarioParams = { uri: topology.toString(), run };
   const answer = await session.requestWithProgress<SaveScenarioAnswer | null>(

@@ -28,7 +28,7 @@ import { isOurs } from './documents';
 const scenarioFiles = '**/*.scenario.{yaml,yml}';
 const ending = /\.scenario\.ya?ml$/i;
 
-/** Scenario files in the Test Explorer, each with its expectations. The server starts only when one is opened, unfolded or run. */
+/** Shows scenario files and their expectations in the Test Explorer. Opening, expanding or running one starts the server. */
 export class ScenarioTests implements Disposable {
   private readonly controller = tests.createTestController('regionwise', 'Regionwise');
   private readonly subscriptions: Disposable[];
@@ -78,7 +78,7 @@ export class ScenarioTests implements Disposable {
   private itemOf(uri: Uri): TestItem {
     const known = this.controller.items.get(uri.toString());
     if (known !== undefined) return known;
-    // The folder is part of the label: a screen reader would say a description instead of the name.
+    // Put the folder in the label, because a screen reader would read a description instead of the name.
     const label = workspace.asRelativePath(uri).replace(ending, '');
     const file = this.controller.createTestItem(uri.toString(), label, uri);
     file.range = new Range(0, 0, 0, 0);
@@ -99,7 +99,10 @@ export class ScenarioTests implements Disposable {
     }
   }
 
-  /** Items are kept by their number, and so keep their results while the text is edited. */
+  /**
+   * Updates the test items of a file. Items are identified by index, so they keep their results while the text is
+   * edited.
+   */
   private list(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
     const items = expectations.map(({ text, line }, at) => {
       const item =
@@ -112,7 +115,7 @@ export class ScenarioTests implements Disposable {
     return items;
   }
 
-  /** One play answers all expectations of a file, whichever of them was asked for. */
+  /** Runs the requested tests. One simulation evaluates all expectations of a file, whichever of them was requested. */
   private async run(request: TestRunRequest, token: CancellationToken): Promise<void> {
     if (request.include === undefined) await this.findFiles();
     const asked = request.include ?? [...this.controller.items].map(([, item]) => item);
@@ -148,7 +151,7 @@ export class ScenarioTests implements Disposable {
       else run.failed(item, messageAt(item, l10n.t('Got {0}, expected {1}', got, item.label)));
     }
     run.appendOutput(`${file.label}: ${sentence}\r\n`, undefined, file);
-    // As with the exit code, a scenario also fails where service does not return or an operation does not end.
+    // As with the exit code, a scenario also fails if service does not return or an operation does not finish.
     if (ok) run.passed(file, Date.now() - fromMs);
     else
       run.failed(file, expect.every((one) => one.ok) ? messageAt(file, sentence) : [], Date.now() - fromMs);

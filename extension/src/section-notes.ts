@@ -3,13 +3,13 @@ import type { LensNote } from '../../server/src/protocol/lens-note';
 import { behindLine, lookBehindLine } from './behind-line';
 import { moveMarks } from './marks';
 
-/** The notes of a document, and the text that they were told of. */
+/** The notes of a document, and the text that their line numbers refer to. */
 interface Notes {
   readonly text: string;
   readonly notes: readonly (LensNote & { readonly line: number })[];
 }
 
-/** Draws the bad news of a row of lenses behind its section's key, since a lens cannot have a colour. */
+/** Draws the warning or failure of a row of lenses after its section's key, because a lens cannot have a colour. */
 export class SectionNotes implements Disposable {
   private readonly known = new Map<TextDocument, Notes>();
   private readonly types = new Map([
@@ -22,7 +22,7 @@ export class SectionNotes implements Disposable {
     workspace.onDidCloseTextDocument((document) => this.known.delete(document)),
   );
 
-  /** Replaces the notes of a document by those that these lenses carry. */
+  /** Replaces the notes of a document with the notes that these lenses carry. */
   show(
     document: TextDocument,
     lenses: readonly (CodeLens & { readonly data?: { readonly note?: LensNote } })[],

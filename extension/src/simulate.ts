@@ -10,14 +10,14 @@ import type { ReportPanel } from '../webview/panel';
 import type { Session } from './client';
 import type { Outcomes } from './outcomes';
 
-/** What a play works with. */
+/** The services that a simulation command needs. */
 export interface SimulationDesk {
   readonly session: Session;
   readonly outcomes: Outcomes;
   readonly reports: ReportPanel;
 }
 
-/** Plays a run with a notification of its progress, draws the outcome on the lines of its topology and opens the report. */
+/** Simulates a run with a progress notification, draws the outcome on the lines of its topology, and opens the report. */
 export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
@@ -37,7 +37,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
     return;
   }
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
-  // Where the text was edited meanwhile, the report simulates the run again.
+  // If the text was edited meanwhile, omit the answer so that the report simulates the run again.
   await desk.reports.open(topology, {
     shown: failure,
     answer: document.version === version ? answer : undefined,

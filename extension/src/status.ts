@@ -12,10 +12,10 @@ import {
 import { commands, type StatusParams } from '../../server/src/protocol/requests';
 import { documentSelector } from './documents';
 
-/** Set while the active editor holds a topology; the menus of the editor depend on it. */
+/** The context key that is set while the active editor has a topology. The editor's menus depend on it. */
 const activeKey = 'regionwise.topologyActive';
 
-/** What each kind of file is called in the status; a kind that is not here is shown as it is. */
+/** The display name of each kind of file. A kind that is not listed is shown unchanged. */
 const kindNames: Readonly<Record<string, () => string>> = {
   tiup: () => l10n.t('TiUP topology'),
   'tiup-meta': () => 'TiUP meta.yaml',
@@ -28,10 +28,10 @@ const kindNames: Readonly<Record<string, () => string>> = {
   sql: () => l10n.t('Placement policies'),
 };
 
-/** Kinds that hold no cluster themselves: what is shown of a cluster is not to be had of them. */
+/** The kinds of file that contain no cluster, and therefore have no verdict and no report. */
 const withoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql'];
 
-/** The language status: what the file was recognised as, what is read with it, and the way to the log. */
+/** The language status items. They show the kind of the file, its plan and its verdict, and link to the log. */
 export class TopologyStatus implements Disposable {
   private readonly latest = new Map<string, StatusParams>();
   private readonly subscription: Disposable;
@@ -45,7 +45,7 @@ export class TopologyStatus implements Disposable {
     );
   }
 
-  /** Takes in what the server says after each analysis. */
+  /** Records the status that the server sends after each analysis. */
   update(status: StatusParams): void {
     this.latest.set(status.uri, status);
     const editor = window.activeTextEditor;
@@ -102,7 +102,7 @@ export class TopologyStatus implements Disposable {
   }
 }
 
-/** Shows what the language server logged; the extension's own, since a server has no window. */
+/** The command that shows the language server's log. The extension implements it, because the server has no window. */
 export const showLogCommand = 'regionwise.showLog';
 
 function newItem(id: string, name: string): LanguageStatusItem {
@@ -111,7 +111,7 @@ function newItem(id: string, name: string): LanguageStatusItem {
   return item;
 }
 
-/** Short: *Show Report* must fit on the same line. The icon and the status bar tell of errors and warnings. */
+/** Returns the details. They must be short enough to share a line with *Show Report*, so they omit the finding counts. */
 function details({ clusters = 0, stores = 0, plan }: StatusParams): string[] {
   return [
     ...(clusters > 1 ? [l10n.t('clusters: {0}', clusters)] : []),

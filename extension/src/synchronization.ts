@@ -8,8 +8,8 @@ type Synchronization = Pick<
 >;
 
 /**
- * Keeps from the server what is none of its business: other JSON and SQL, which may be long and change at every key.
- * A document that comes to look like ours while it is typed is told from there on.
+ * Returns middleware that keeps unrelated JSON and SQL documents from the server, because they may be long and change
+ * on every keystroke. A document is sent from the moment that it starts to look relevant.
  */
 export function syncOnlyOurs(client: () => BaseLanguageClient | undefined): Synchronization {
   const stated = new Set<string>();

@@ -2,12 +2,12 @@ import { Disposable, type TextDocument, workspace } from 'vscode';
 import { detectIn } from './detect-in';
 import { isOurs } from './documents';
 
-/** Typing must not cost a scan per key; half a second after the last one is soon enough to start a server. */
+/** The debounce delay before an edited document is scanned. Half a second is soon enough to start the server. */
 const settleMs = 500;
 
 /**
- * Calls `found` once, as soon as an open document looks like a topology, or like rules or policies, and then stops looking:
- * from there on the server watches the documents itself.
+ * Calls `found` once, as soon as an open document looks like a topology, rules or policies. It then stops watching,
+ * because the server receives the documents from then on.
  */
 export function whenTopologyAppears(found: () => void): Disposable {
   const timers = new Map<string, ReturnType<typeof setTimeout>>();

@@ -18,30 +18,33 @@ import { isOurs } from '../documents';
 import type { Outcomes } from '../outcomes';
 import { looksLikeTopology, topologyFiles } from './workspace-clusters';
 
-/** Nothing is asked until the files have rested so long. */
+/** The debounce delay between a file change and the next request. */
 const restMs = 400;
 
-/** Scenarios take long, so they wait until the verdicts are there and the user has rested so much longer. */
+/**
+ * The additional delay before scenarios are simulated. They are slow, so they start only after all verdicts have
+ * arrived.
+ */
 const scenarioRestMs = 1500;
 
 /** A file that looks like a topology. */
 export interface ClusterFile {
   readonly uri: Uri;
   answer?: ClustersAnswer;
-  /** The URIs that the answer rests on. */
+  /** The URIs of the files that the answer depends on. */
   reads: ReadonlySet<string>;
-  /** The answer has the verdicts of the texts as they are now. */
+  /** True if the answer has the verdicts for the current texts. */
   isCurrent: boolean;
-  /** The verdicts on its scenarios. They outlast a simulation, but no change of a file. */
+  /** The cached verdicts on the file's scenarios. A simulation keeps them, and a file change discards them. */
   judged?: JudgedScenarios | undefined;
 }
 
-/** The clusters of the workspace. They follow the files only between `follow` and `rest`; otherwise nothing listens. */
+/** Tracks the clusters of the workspace. File changes are observed only between calls of `follow` and `rest`. */
 export class ClusterFiles {
-  /** The workspace was searched, and each file was asked for its clusters. */
+  /** True once the workspace has been searched and the clusters of each file have been requested. */
   isListed = false;
   private readonly files = new Map<string, ClusterFile>();
-  /** Files that may have become a topology, or ceased to be one. */
+  /** The changed files that must be checked again for whether they are topologies. */
   private readonly touched = new Map<string, Uri>();
   private needsSearch = true;
   private listeners: Disposable | undefined;
@@ -54,7 +57,7 @@ export class ClusterFiles {
     private readonly changed: () => void,
   ) {}
 
-  /** By path. */
+  /** Returns all topology files, sorted by path. */
   all(): ClusterFile[] {
     return [...this.files.values()].sort((one, other) => one.uri.path.localeCompare(other.uri.path));
   }
@@ -130,7 +133,10 @@ export class ClusterFiles {
     this.running?.cancel();
   }
 
-  /** Names come first, then one verdict after the other, so that the editor's own questions get their turn. */
+  /**
+   * Requests the cluster names first, then the verdicts one at a time, so that the editor's other requests are not
+   * blocked.
+   */
   private async update(token: CancellationToken): Promise<void> {
     await this.search(token);
     for (const file of this.all()) if (file.answer === undefined) await this.ask(file, {}, token);
@@ -182,7 +188,7 @@ export class ClusterFiles {
       .request<ClustersAnswer>(clustersRequest, params, token)
       .catch((error: unknown): ClustersAnswer => {
         if (!token.isCancellationRequested) this.session.output.error(String(error));
-        // The names stay, without their verdicts.
+        // Keep the cluster names, but drop their verdicts.
         return { files: {}, clusters: file.answer?.clusters.map(({ tree: _, ...named }) => named) ?? [] };
       });
     if (token.isCancellationRequested) return;
@@ -194,7 +200,10 @@ export class ClusterFiles {
   }
 }
 
-/** Whether a new file may belong to a topology: it is beside it, in a folder beside it, or holds settings above it. */
+/**
+ * Returns true if a file may belong to a topology: it is in the same folder or a direct subfolder, or is a settings
+ * file above.
+ */
 function isNear(topology: Uri, file: Uri): boolean {
   const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
   const [own, other] = [folderOf(topology.path), folderOf(file.path)];

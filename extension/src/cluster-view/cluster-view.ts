@@ -8,10 +8,10 @@ import { clusterRows, type Row, rowCommands, rowsBelow, treeItem } from './rows'
 
 const viewId = 'regionwise.clusters';
 
-/** Set while the workspace is known to have no cluster. The view then offers ways to make one. */
+/** The context key that is set if the workspace has no cluster. The view then offers ways to create one. */
 const emptyKey = 'regionwise.noClusters';
 
-/** The workspace's clusters in the side bar. It asks the server only while it is visible. */
+/** The side bar view of the workspace's clusters. It sends requests only while it is visible. */
 export class ClusterView implements Disposable {
   private readonly changes = new EventEmitter<Row[] | undefined>();
   private readonly files: ClusterFiles;
@@ -58,7 +58,10 @@ export class ClusterView implements Disposable {
     this.subscription.dispose();
   }
 
-  /** Redraws only the clusters that changed, since a click on a row is lost while it is redrawn. False if the list is another. */
+  /**
+   * Redraws only the changed clusters, because a click on a row is lost during its redraw. Returns false if the list
+   * differs.
+   */
   private replaceInPlace(roots: readonly Row[]): boolean {
     if (roots.length !== this.roots.length || roots.some(({ id }, at) => id !== this.roots[at]?.id))
       return false;
@@ -73,7 +76,7 @@ export class ClusterView implements Disposable {
   }
 }
 
-/** Adds the row to what is down. For a cluster, the command asks what fails. */
+/** Adds the row's part to the simulated failure. For a cluster row, the command asks what should fail. */
 async function fail(row: Row): Promise<void> {
   const { uri, cluster } = row.cluster;
   await goTo(row);

@@ -11,7 +11,7 @@ export const rowCommands = {
 } as const;
 
 export interface Row {
-  /** Stays the same over edits, so that what is unfolded stays so. */
+  /** An id that is stable across edits, so that expanded rows stay expanded. */
   readonly id: string;
   readonly file: ClusterFile;
   readonly cluster: WorkspaceCluster;
@@ -35,7 +35,7 @@ const kindIcons: Readonly<Record<TreeRow['kind'], string>> = {
   scenario: 'beaker',
 };
 
-/** A row for each cluster. Namesakes get their paths. */
+/** Returns a row for each cluster. Clusters with the same name also show their paths. */
 export function clusterRows(files: readonly ClusterFile[]): Row[] {
   const all = files.flatMap((file) => (file.answer?.clusters ?? []).map((cluster) => ({ file, cluster })));
   return all.map(({ file, cluster }) => {
@@ -60,7 +60,7 @@ export function rowsBelow(parent: Row): Row[] {
   });
 }
 
-/** `isAlone`: the workspace has one cluster, which is then unfolded. */
+/** Returns the tree item of a row. `isAlone` is true if the workspace has one cluster, which is then expanded. */
 export function treeItem(row: Row, isAlone: boolean): TreeItem {
   const { kind, label, detail, verdict, fail, at, tab, children } = row.content;
   const isCluster = kind === 'cluster';

@@ -10,22 +10,25 @@ import { detect } from '../detect';
 import { isOurs } from '../documents';
 import { readFile } from '../read-file';
 
-/** So many YAML files are read to list the clusters. */
+/** The maximum number of YAML files that are read to list the clusters. */
 const listedMost = 2000;
 
-/** The search gives no more names than this. */
+/** The maximum number of file names that the search returns. */
 const namesMost = 20_000;
 
-/** A topology is never longer. */
+/** The size limit of a file that may be a topology. */
 const bytesMost = 16 * 1024 * 1024;
 
-/** Files that are read at the same time. */
+/** The number of files that are read concurrently. */
 const batchSize = 20;
 
-/** Files with such paths are read first. */
+/** Matches the paths that probably are topologies. These files are read first. */
 const likelyPath = /topo|ti(?:db|up|kv)|cluster|meta\./i;
 
-/** The whole clusters of the saved and the open files, by path. The server starts only if a file looks like a topology. */
+/**
+ * Returns the complete clusters of all saved and open files, by path. Starts the server only if a file looks like a
+ * topology.
+ */
 export async function workspaceClusters(session: Session): Promise<readonly WorkspaceCluster[]> {
   const clusters: WorkspaceCluster[] = [];
   for (const uri of await topologyFiles()) {
@@ -35,19 +38,19 @@ export async function workspaceClusters(session: Session): Promise<readonly Work
   return clusters;
 }
 
-/** The saved and the open files that look like topologies, by path. */
+/** Returns the saved and open files that look like topologies, sorted by path. */
 export async function topologyFiles(): Promise<Uri[]> {
   const found: Uri[] = [];
   for await (const uri of topologies()) found.push(uri);
   return found.sort((one, other) => one.path.localeCompare(other.path));
 }
 
-/** The text in the editor counts before the saved one. */
+/** Returns true if a file looks like a topology. Unsaved text in the editor takes precedence over the file. */
 export async function looksLikeTopology(uri: Uri): Promise<boolean> {
   const key = uri.toString();
   const open = workspace.textDocuments.find((one) => one.uri.toString() === key && !one.isClosed);
   if (open === undefined ? !/\.ya?ml$/i.test(uri.path) : open.languageId !== 'yaml') return false;
-  // The editor keeps the document of a deleted file for a while.
+  // Read a saved document from the disk, because VS Code keeps the document of a deleted file for a while.
   const read =
     open?.isDirty || open?.isUntitled ? { text: open.getText() } : await readFile({ uri: key, bytesMost });
   const kind = detect(read !== null && 'text' in read ? read.text : '', uri.path);

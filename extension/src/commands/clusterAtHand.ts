@@ -8,20 +8,20 @@ import { isOurs, reopen, uriArgument } from '../documents';
 import { asText } from './pick';
 import { offerFirstCluster } from './waysOut';
 
-/** How long the status bar names a topology that the reader did not choose. */
+/** The time for which the status bar names a topology that was chosen automatically. */
 const noticeMs = 8000;
 
 const ofOneCluster: readonly Detected[] = ['tiup', 'operator', 'plan', 'scenario'];
 
-/** Finds the topology that a command is about, wherever the focus is. */
+/** Finds the topology that a command applies to, whichever editor or page has the focus. */
 export class ClusterAtHand implements Disposable {
-  /** The topology, plan or scenario that had the focus last, or that a command was about. */
+  /** The topology, plan or scenario that last had the focus or was last used by a command. */
   private last: Uri | undefined;
   private readonly subscription: Disposable;
 
   constructor(
     private readonly session: Session,
-    /** The topology of the page that has the focus. */
+    /** Returns the topology of the page that has the focus. */
     private readonly ofActivePage: () => Uri | undefined,
   ) {
     this.see(window.activeTextEditor?.document);
@@ -29,27 +29,28 @@ export class ClusterAtHand implements Disposable {
   }
 
   /**
-   * The topology of the argument, else of the active page or editor, else of the file seen last, else one of the workspace.
-   * A file of the kind `alsoTakes` stands for itself. Nothing where the reader gives up, or has been told that there is none.
+   * Returns the topology of the argument, the active page, the active editor, the last file or the workspace, in that
+   * order. A file of the kind `alsoTakes` is returned itself. Returns undefined if the user cancels or no topology
+   * exists.
    */
   async find(argument: unknown, alsoTakes?: Detected): Promise<Uri | undefined> {
     const named = uriArgument(argument) ?? this.ofActivePage();
     const own =
       named === undefined ? window.activeTextEditor?.document : await workspace.openTextDocument(named);
     const kind = kindOf(own);
-    // A file that was named, or a plan without a topology, is not about the last cluster.
+    // Do not fall back to the last cluster for an explicitly named file, or for a plan without a topology.
     const otherwise = () =>
       named !== undefined || ofOneCluster.includes(kind) ? this.ask(own) : this.recall();
     const found =
       kind === alsoTakes ? own?.uri : ((await topologyOf(this.session, own)) ?? (await otherwise()));
     if (found === undefined) return undefined;
-    // The server answers for open documents only.
+    // Open the document, because the server answers only for open documents.
     await workspace.openTextDocument(found);
     this.last = found;
     return found;
   }
 
-  /** The topology in sight, or without a text editor the last one. For a command that can do without. */
+  /** Returns the topology of the active page or editor, or the last one if no text editor is active. Never asks the user. */
   async withoutAsking(): Promise<Uri | undefined> {
     const editor = window.activeTextEditor;
     return (
@@ -77,7 +78,10 @@ export class ClusterAtHand implements Disposable {
     return last;
   }
 
-  /** The only cluster of the workspace is taken unasked, unless the reader is in an `orphan`: a file that belongs to none. */
+  /**
+   * Asks the user for a cluster. A sole cluster is chosen without asking, unless the user is in `orphan`, a file
+   * without one.
+   */
   private async ask(orphan?: TextDocument): Promise<Uri | undefined> {
     const progress = { location: ProgressLocation.Window, title: l10n.t('Looking for clusters…') };
     const clusters = await window.withProgress(progress, () => workspaceClusters(this.session));
@@ -103,13 +107,13 @@ export class ClusterAtHand implements Disposable {
   }
 }
 
-/** The topology that a document is about; nothing for a file of no cluster. */
+/** Returns the topology that a document belongs to, or undefined if it belongs to no cluster. */
 export async function topologyOf(
   session: Session,
   document: TextDocument | undefined,
 ): Promise<Uri | undefined> {
   if (document === undefined || !isOurs(document)) return undefined;
-  // Also one that cannot be read: the command then says why, and does not answer for another cluster.
+  // Return even an unreadable topology, so that the command reports the problem instead of using another cluster.
   if (['tiup', 'operator'].includes(detectIn(document))) return document.uri;
   const answer = await session.request<TopologyAnswer>(topologyRequest, { uri: document.uri.toString() });
   return answer === null ? undefined : Uri.parse(answer.uri);

@@ -12,7 +12,7 @@ import type { AppliedEdit } from '../../webview/acts/applied-edit';
 import type { ChangePanels } from '../../webview/change-panels';
 import type { Session } from '../client';
 
-/** *Compare with the Deployed Version…*: opens the plan from that version to the text in the editor. */
+/** Runs *Compare with the Deployed Version…*, which opens the change plan from that version to the editor's text. */
 export async function compareDeployed(
   session: Session,
   panels: ChangePanels,
@@ -23,7 +23,7 @@ export async function compareDeployed(
   if (deployed !== undefined) await showChangePlan(session, panels, { uri: uri.toString(), deployed });
 }
 
-/** Plans a change and opens its page, or says why there is none. `edit` is the one that has just made the change. */
+/** Plans a change and opens its page, or shows the problem. `edit` is the edit that has just made the change, if any. */
 export async function showChangePlan(
   session: Session,
   panels: ChangePanels,

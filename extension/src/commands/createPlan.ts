@@ -3,7 +3,7 @@ import { type NewPlanAnswer, newPlanRequest } from '../../../server/src/protocol
 import type { Session } from '../client';
 import { showNotWritten } from './waysOut';
 
-/** Opens the plan of a topology, after creating it if there is none. */
+/** Opens the plan of a topology, and first creates the plan if it is missing. */
 export async function createPlan(session: Session, uri: Uri): Promise<void> {
   const plan = await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString() });
   if (plan === null) {

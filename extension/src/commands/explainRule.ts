@@ -16,7 +16,7 @@ import {
 import type { Session } from '../client';
 import { ruleCode, rulePagePath, rulePageScheme } from '../rule-links';
 
-/** Lets the editor read the pages of the rules from the server. */
+/** Registers the provider that fetches the rule pages from the server as virtual documents. */
 export function registerRulePages(session: Session): Disposable {
   return workspace.registerTextDocumentContentProvider(rulePageScheme, {
     async provideTextDocumentContent(uri) {
@@ -27,7 +27,7 @@ export function registerRulePages(session: Session): Disposable {
   });
 }
 
-/** Shows the page of a rule: of the given code, else of one that the reader picks. */
+/** Shows the page of a rule. Without a code, the user picks one. */
 export async function explainRule(argument: unknown): Promise<void> {
   const code = typeof argument === 'string' && argument !== '' ? argument : await pickCode();
   if (code === undefined) return;
@@ -35,7 +35,10 @@ export async function explainRule(argument: unknown): Promise<void> {
   await editorCommands.executeCommand('markdown.showPreviewToSide', page);
 }
 
-/** The codes found in the active document, the one at the cursor first. Without any, those of all open files. */
+/**
+ * Asks for a code from the active document, nearest to the cursor first. Without findings there, offers those of all
+ * files.
+ */
 async function pickCode(): Promise<string | undefined> {
   const editor = window.activeTextEditor;
   const isOurs = ({ source }: Diagnostic) => source === 'regionwise';

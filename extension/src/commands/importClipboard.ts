@@ -13,8 +13,8 @@ import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
 
 /**
- * *Import from Clipboard*: adds the copied output to the imported cluster that is open. Output of another cluster gets new
- * files, which overwrite nothing. A page then lists what is still missing.
+ * Runs *Import from Clipboard*, which adds the copied output to the open imported cluster. Output from another
+ * cluster goes into new files, and never overwrites any. A page then lists what is still missing.
  */
 export async function importClipboard(
   session: Session,
@@ -40,10 +40,11 @@ export async function importClipboard(
   if (cluster !== undefined) panel.show(answer.page, cluster);
 }
 
-/** Writes a new cluster, into a folder of its name if that is free. Returns the file that it opens. */
+/** Writes the files of a new cluster, into a folder with the cluster's name if that is free. Returns the main file. */
 async function create(given: readonly NewFile[], name = ''): Promise<Uri | undefined> {
   const folder = folderOf(window.activeTextEditor?.document);
-  // A topology that is there would take the new plan or state for its own, and the other way round.
+  // A new plan must not be placed beside an unrelated topology or `state` folder, because they would be read
+  // together.
   const isTaken = async (path: string) =>
     folder !== undefined &&
     ((await exists(folder, path)) ||
@@ -54,7 +55,7 @@ async function create(given: readonly NewFile[], name = ''): Promise<Uri | undef
     ? given.map((file) => ({ ...file, name: `${name}/${file.name}` }))
     : await withFreePaths(given, isTaken);
   let first: Uri | undefined;
-  // The first file last: it is read with the others, and is what the reader wants to see.
+  // Create the first file last, so that its companion files already exist and it ends up as the active editor.
   for (const file of [...files].reverse()) {
     const document = await createFile(file, folder);
     if (document.isUntitled || file.name.endsWith('.yaml'))
@@ -64,7 +65,7 @@ async function create(given: readonly NewFile[], name = ''): Promise<Uri | undef
   return first;
 }
 
-/** Changes the files beside `open` in one edit, which Undo takes back. A file with unsaved edits stays unsaved. */
+/** Changes the files beside `open` in one undoable edit. A file that had unsaved edits is not saved. */
 async function addTo(open: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
   const edit = new WorkspaceEdit();
   const toSave = [];

@@ -3,7 +3,7 @@ import { type NewScenarioAnswer, newScenarioRequest } from '../../../server/src/
 import type { Session } from '../client';
 import { showNotWritten } from './waysOut';
 
-/** *New Scenario…*: fills an empty scenario file, or creates a scenario beside a topology. Never writes over a file. */
+/** Runs *New Scenario…*, which fills an empty scenario file or creates one beside a topology. It never overwrites a file. */
 export async function newScenario(session: Session, uri: Uri): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const answer = await session.request<NewScenarioAnswer>(newScenarioRequest, { uri: uri.toString() });
@@ -23,7 +23,7 @@ export async function newScenario(session: Session, uri: Uri): Promise<void> {
   const target = Uri.parse(picked.draft.uri);
   const edit = new WorkspaceEdit();
   if (target.toString() === document.uri.toString()) {
-    // Comments that are there stay above it.
+    // Append the draft below any existing comments.
     const end = document.positionAt(document.getText().length);
     edit.insert(target, end, (end.character > 0 ? '\n' : '') + text);
   } else edit.createFile(target, { contents: new TextEncoder().encode(text), overwrite: false });

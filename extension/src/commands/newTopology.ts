@@ -26,13 +26,16 @@ import { createFile, exists, folderOf } from '../new-files';
 import { pick } from './pick';
 import { offerFirstCluster } from './waysOut';
 
-/** Where the files go: into the folder, the topology perhaps into a document that is there and empty. */
+/** The target of the new files: a folder and, optionally, an empty document that becomes the topology. */
 interface Destination {
   readonly folder: Uri | undefined;
   readonly empty: TextDocument | undefined;
 }
 
-/** *New Topology…*: asks a few questions, shows the designs, and writes the chosen one. Never writes over a file. */
+/**
+ * Runs *New Topology…*, which asks a few questions, shows the designs and writes the chosen one. It never overwrites
+ * a file.
+ */
 export async function newTopology(session: Session, argument: unknown): Promise<void> {
   const open = await documentOf(argument);
   const empty =
@@ -44,7 +47,10 @@ export async function newTopology(session: Session, argument: unknown): Promise<
   await begin(session, params, { folder, empty });
 }
 
-/** *Design…*: the same for a plan, which has the answers. Outside a plan, the reader picks one of the workspace. */
+/**
+ * Runs *Design…*, which shows the designs for a plan and writes the chosen one. Outside a plan, the user first picks
+ * one.
+ */
 export async function design(session: Session, argument: unknown): Promise<void> {
   const open = await documentOf(argument);
   const isPlan = open !== undefined && (argument !== undefined || detectIn(open) === 'plan');
@@ -88,7 +94,7 @@ async function write(files: readonly NewFile[], place: Destination): Promise<Tex
   if (topology === undefined) return undefined;
   const show = (document: TextDocument) =>
     window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
-  // The topology last: it is read with the others, and is what the reader wants to see.
+  // Create the topology last, so that its companion files already exist and it ends up as the active editor.
   for (const file of others) await show(await createFile(file, place.folder));
   const { empty } = place;
   const fills =
@@ -99,7 +105,7 @@ async function write(files: readonly NewFile[], place: Destination): Promise<Tex
 
 async function freePaths(files: readonly NewFile[], { folder, empty }: Destination) {
   if (folder === undefined) return files;
-  // The page may have been open for long, and the reader may have typed meanwhile.
+  // Check again that the document is empty, because the user may have typed while the designs page was open.
   return withFreePaths(
     files,
     (path) => exists(folder, path),
@@ -116,7 +122,7 @@ async function fill(document: TextDocument, file: NewFile): Promise<TextDocument
   const edit = new WorkspaceEdit();
   const all = new Range(document.positionAt(0), document.positionAt(document.getText().length));
   edit.replace(document.uri, all, file.text);
-  // Where the editor refuses the edit, the text is not lost.
+  // If VS Code refuses the edit, open the text in an untitled document so that it is not lost.
   return (await workspace.applyEdit(edit)) ? document : createFile(file, undefined);
 }
 

@@ -1,16 +1,16 @@
 import { type ExtensionContext, l10n, Range, Uri, window, workspace } from 'vscode';
 import { exists } from '../new-files';
 
-/** Packed with the extension: nothing is fetched. */
+/** The folder of the sample. It ships with the extension, so no download is needed. */
 const sample = 'samples/one-letter';
 const [topology, plan] = ['topology.yaml', 'topology.plan.yaml'];
 
-/** The key that lacks a letter. */
+/** The misspelled key in the sample, which lacks its last letter. */
 const slip = 'replication.location-label';
 
 /**
- * Opens a topology with its mistake selected, ready for the quick fix. The topology and its plan are copied into the
- * extension's own storage, so that they can be edited in a window without a folder.
+ * Opens the sample topology with its mistake selected, ready for the quick fix. The topology and its plan are copied
+ * into the extension's storage, so that they can be edited in a window without a folder.
  */
 export async function openSample({ extensionUri, globalStorageUri }: ExtensionContext): Promise<void> {
   const source = Uri.joinPath(extensionUri, sample);
@@ -23,7 +23,7 @@ export async function openSample({ extensionUri, globalStorageUri }: ExtensionCo
   void window.showInformationMessage(l10n.t('One letter is missing in this key. Ctrl+. (⌘.) fixes it.'));
 }
 
-/** Returns a folder with the sample as it was packed. A copy that the user has edited stays as it is. */
+/** Returns a folder with an unedited copy of the sample. A copy that the user has edited is never overwritten. */
 async function freshCopy(source: Uri, storage: Uri): Promise<Uri> {
   for (let count = 1; ; count++) {
     const name = count === 1 ? 'sample' : `sample-${count}`;

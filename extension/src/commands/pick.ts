@@ -1,6 +1,6 @@
 import { window } from 'vscode';
 
-/** Has the reader pick one of several choices. The only one is taken unasked. */
+/** Asks the user to pick a choice. A single choice is returned without asking. */
 export async function pick<T extends { readonly label: string; readonly detail: string }>(
   placeHolder: string,
   choices: readonly T[],
@@ -11,12 +11,12 @@ export async function pick<T extends { readonly label: string; readonly detail: 
     description: asText(choice.detail),
     choice,
   }));
-  // A button of the report may have asked, and the report takes the focus back between two questions.
+  // Keep the list open when it loses the focus, because a report takes the focus back between two questions.
   const options = { placeHolder, matchOnDescription: true, ignoreFocusOut: true };
   return (await window.showQuickPick(items, options))?.choice;
 }
 
-/** A name from a file, for a list in which `$(name)` would become an icon. */
+/** Escapes a name from a file for a quick pick, in which `$(name)` would become an icon. */
 export function asText(name: string): string {
   return name.replace(/\$\([\w~-]+\)/g, (icon) => `\\${icon}`);
 }

@@ -1,4 +1,4 @@
-/** The questions of *Simulate Failure…*. Their words come from the server, so they follow `regionwise.language`. */
+/** This module asks the questions of *Simulate Failure…*. The texts come from the server, in `regionwise.language`. */
 import { type QuickPick, type QuickPickItem, QuickPickItemKind, window } from 'vscode';
 import {
   clustersIn,
@@ -13,16 +13,16 @@ import { asText } from './pick';
 
 interface Row extends QuickPickItem {
   readonly part?: FailurePart;
-  /** A part that is down, and that this row brings back. */
+  /** A part that is down. Choosing this row brings the part back. */
   readonly back?: Part;
   readonly typed?: string;
   readonly leadsTo?: 'several' | 'scenarios';
 }
 
 /**
- * Returns the run after the reader's choice. One click fails a part in addition to those of `shown`, or brings it back.
- * Several parts and the kind of failure are behind a row of their own. `title` names the topology, which may be out of sight.
- * Returns `nothing` where the last part is back, and undefined where the reader gives up.
+ * Asks what should fail and returns the resulting run. One click adds a part to the failure `shown`, or brings a part
+ * back. A separate row leads to several parts and the kind of failure. `title` names the topology, which may not be
+ * visible. Returns `'nothing'` if the last part is brought back, and undefined if the user cancels.
  */
 export async function pickFailure(
   menu: FailureMenu,
@@ -107,7 +107,7 @@ function pickSeveral(
 ): Promise<FailurePart[] | undefined> {
   const list = createList(title, words.whichParts, rows);
   list.canSelectMany = true;
-  // The rows come coarse to fine, so a zone that is down is ticked in place of its machines.
+  // The rows are ordered coarse to fine, so a zone that is down is selected instead of its machines.
   const ticked: FailurePart[] = [];
   for (const { part } of rows) if (part && isDown(part, down) && !isDown(part, ticked)) ticked.push(part);
   list.selectedItems = rows.filter(({ part }) => part && ticked.includes(part));
@@ -121,12 +121,12 @@ function pickSeveral(
 }
 
 function createList(title: string, placeholder: string, items: readonly Row[]): QuickPick<Row> {
-  // A button of the report may have asked, and the report takes the focus back between two questions.
+  // Keep the list open when it loses the focus, because a report takes the focus back between two questions.
   const settings = { title, placeholder, items, matchOnDescription: true, ignoreFocusOut: true };
   return Object.assign(window.createQuickPick<Row>(), settings);
 }
 
-/** The list stays open until `accepted` has an answer, or the reader closes it. */
+/** Shows a list until `accepted` returns an answer or the user closes the list. */
 function show<Answer>(list: QuickPick<Row>, accepted: () => Answer | undefined): Promise<Answer | undefined> {
   return new Promise((resolve) => {
     const end = (answer: Answer | undefined) => {

@@ -10,7 +10,7 @@ import { readShown } from '../../webview/messages';
 import { type SimulationDesk, simulate } from '../simulate';
 import { pick } from './pick';
 
-/** *Simulate Scenario…*: simulates a scenario file, or one that is picked for a topology. With `beside`, side by side with that run. */
+/** Runs *Simulate Scenario…* for a scenario file, or for one picked for a topology. `beside` is a run to compare it with. */
 export async function runScenario(desk: SimulationDesk, uri: Uri, beside?: unknown): Promise<void> {
   const params = { uri: uri.toString() };
   const answer = await desk.session.request<ScenariosAnswer>(scenariosRequest, params);
@@ -32,7 +32,7 @@ export async function runScenario(desk: SimulationDesk, uri: Uri, beside?: unkno
   if (run !== undefined) await simulate(desk, uri, shown === undefined ? run : { ...shown, compared: run });
 }
 
-/** Says why a file has nothing to simulate: with the server's `problem` where it has one. */
+/** Warns that a file has nothing to simulate, using the server's `problem` if there is one. */
 export function showNothingToSimulate(uri: Uri, problem?: string): void {
   const name = workspace.asRelativePath(uri);
   void window.showWarningMessage(

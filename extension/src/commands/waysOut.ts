@@ -1,15 +1,15 @@
-/** The messages with which a command ends that cannot go on. Their buttons lead on. */
+/** This module shows the messages of a command that cannot continue, with buttons for what to do next. */
 import { commands as editorCommands, l10n, type Uri, window, workspace } from 'vscode';
 import { commands } from '../../../server/src/protocol/requests';
 import { showLogCommand } from '../status';
 
-/** The commands that only the extension has. */
+/** The commands that only the extension implements, and not the server. */
 export const importCommand = 'regionwise.importClipboard';
 export const sampleCommand = 'regionwise.openSample';
 export const whatIfCommand = 'regionwise.openWhatIf';
 export const restartCommand = 'regionwise.restartServer';
 
-/** Says what is missing, and offers the ways to a first cluster. */
+/** Shows a message with buttons for the ways to create a first cluster. */
 export function offerFirstCluster(message: string): undefined {
   return offer(window.showInformationMessage, message, [
     { title: l10n.t('New Topology…'), command: commands.newTopology },
@@ -18,7 +18,7 @@ export function offerFirstCluster(message: string): undefined {
   ]);
 }
 
-/** Says that something went wrong whose cause is in the log. */
+/** Shows an error with buttons that open the log and restart the server. */
 export function offerLog(message: string): undefined {
   return offer(window.showErrorMessage, message, [
     { title: l10n.t('Show Log'), command: showLogCommand },
@@ -26,7 +26,7 @@ export function offerLog(message: string): undefined {
   ]);
 }
 
-/** Says that the editor refused to create or to change a file. */
+/** Shows the error that VS Code refused to create or change a file. */
 export function showNotWritten(file: Uri): undefined {
   const name = workspace.asRelativePath(file);
   void window.showErrorMessage(
@@ -40,7 +40,7 @@ interface Button {
   readonly command: string;
 }
 
-/** The command does not wait: nobody may ever close the message. */
+/** Shows a message with command buttons. It does not wait for the answer, because the user may never close the message. */
 function offer(
   show: (message: string, ...buttons: Button[]) => Thenable<Button | undefined>,
   message: string,
