@@ -1,7 +1,7 @@
 /**
- * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
- * links into the source, lets its drawings and buttons simulate failures, swaps in newer answers, and keeps what is needed
- * to show the page again where it was.
+ * This script runs inside a page and connects it to the editor. It turns `data-line` elements into links to the
+ * source, lets drawings and buttons start simulations, swaps in newer answers, and saves the state needed to restore
+ * the page.
  */
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
@@ -84,7 +84,7 @@ function messageOf({
   if (type !== undefined) return { type };
   if (design !== undefined) return { type: 'design', index: Number(design) };
   if (simulate !== undefined) {
-    // Empty until something is chosen in the drawing.
+    // The attribute is empty until a part is chosen in the drawing.
     if (simulate === '') return undefined;
     return { type: 'simulate', fail: simulate, ...(name === undefined ? {} : { cluster: name }) };
   }

@@ -18,7 +18,7 @@ const viewType = 'regionwise.change';
 
 const undoButton = /<button[^>]* data-ask="undo".*?<\/button>/;
 
-/** The change plans that are open. A change takes hours, so a plan keeps its steps and its ticks until its tab is closed. */
+/** Manages the open change plans. A change takes hours, so a plan keeps its steps and checkboxes until its tab is closed. */
 export class ChangePanels implements WebviewPanelSerializer {
   constructor(private readonly kept: Memento) {}
 
@@ -26,10 +26,10 @@ export class ChangePanels implements WebviewPanelSerializer {
     return window.registerWebviewPanelSerializer(viewType, this);
   }
 
-  /** Opens a plan. If it follows an `edit`, it closes when that is taken back. */
+  /** Opens a change plan. If the plan follows `edit`, it closes when that edit is undone. */
   async open(plan: ChangePlan, edit?: AppliedEdit): Promise<void> {
     if (edit?.isUndone) return;
-    // From the report, a third column would leave all three too narrow.
+    // If the report is active, reuse its column, because three columns would be too narrow.
     const viewColumn = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
     const panel = window.createWebviewPanel(
       viewType,
@@ -47,7 +47,7 @@ export class ChangePanels implements WebviewPanelSerializer {
     const key = readState(state)?.uri ?? '';
     const plan = this.kept.get<ChangePlan>(key);
     if (plan === undefined) panel.dispose();
-    // The edit is not known after a restart.
+    // Remove the *Undo* button, because the edit is no longer known after a restart.
     else this.adopt(panel, key, { ...plan, html: plan.html.replace(undoButton, '') });
   }
 

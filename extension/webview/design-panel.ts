@@ -14,7 +14,7 @@ import { PageRequests } from './live/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
 
-/** Shows the answers and their designs until one is chosen. Nothing where the reader closes the page. */
+/** Shows the form and its designs until the user chooses a design. Returns undefined if the user closes the page. */
 export async function chooseDesign(session: Session, wish: DesignParams): Promise<ChosenDesign | undefined> {
   const form = await session.request<DesignAnswer | null>(designRequest, {
     ...wish,
@@ -26,7 +26,7 @@ export async function chooseDesign(session: Session, wish: DesignParams): Promis
   const panel = window.createWebviewPanel('regionwise.design', form.title, ViewColumn.Active, {
     enableScripts: true,
     enableFindWidget: true,
-    // What was typed is only in the page.
+    // Keep the page alive while it is hidden, because typed values exist only in the page.
     retainContextWhenHidden: true,
     localResourceRoots: [],
   });

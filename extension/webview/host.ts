@@ -18,61 +18,61 @@ import { runAfter } from './drawing/down';
 import { StagedRequests } from './live/stages';
 import type { PageMessage, PageUpdate, ReportUpdate } from './messages';
 
-/** A report is drawn anew when the typing pauses for so long. */
+/** The debounce delay between an edit and the refresh of the report. */
 const settleMs = 250;
 
-/** What the host needs of the program around it: VS Code, or the playground. */
+/** The operations that `ReportHost` needs from its environment, which is VS Code or the playground. */
 export interface ReportEditor {
-  /** Asks the language server about the texts as they are now. */
+  /** Sends a request about the current texts to the language server. */
   request<Answer>(
     method: string,
     params: { readonly uri: string },
     signal: AbortSignal,
   ): Promise<Answer | null>;
-  /** Puts a whole page in the place of the one on show. */
+  /** Replaces the displayed page with a new one. */
   load(html: string, uri: string): void;
   post(update: ReportUpdate | PageUpdate): void;
-  /** The sentence for a document without a report: it has no cluster, or the request ended in an `error`. */
+  /** Returns the sentence for a document without a report, either because it has no cluster or because of `error`. */
   explain(error?: unknown): string;
-  /** Shows that sentence in the place of a page. */
+  /** Shows a sentence instead of a page. */
   showNothing(sentence: string): void;
-  /** The run has changed, or its `answer` has come. The editor draws the outcome behind the lines. */
+  /** Draws the outcome after the lines of the text. It is called when the run changes, and when its `answer` arrives. */
   draw(shown: Shown | undefined, answer?: Answer): void;
-  /** Takes the messages of the page that the host does not answer itself. */
+  /** Handles the page's messages that `ReportHost` does not handle itself. */
   hear(message: PageMessage): void;
-  /** Nothing is asked for a page that is out of sight. */
+  /** Returns true if the page is visible. No requests are sent for a hidden page. */
   isVisible(): boolean;
 }
 
-/** A page, with the outcomes of its run or the reason why the run is not in it. */
+/** A page, with the outcomes of its run or the reason why the run could not be simulated. */
 export type Answer = ReportPage & Partial<Pick<SimulateAnswer, 'lines' | 'caption' | 'problem'>>;
 
 export interface Showing {
   readonly shown?: Shown | undefined;
-  /** The page turns to it, and opens at its top. */
+  /** The tab to open, scrolled to its top. */
   readonly tab?: ReportPlace | undefined;
-  /** Where the run has just been simulated. */
+  /** The answer to use, if the run has just been simulated. */
   readonly answer?: Answer | undefined;
 }
 
-/** Keeps one report up to date. The last request wins, and the page is marked as stale until its answer is there. */
+/** Keeps one report up to date. The latest request wins, and the page is marked as stale until its answer arrives. */
 export class ReportHost {
-  /** The document that the report is about. */
+  /** The URI of the report's document. */
   uri = '';
-  /** What is simulated in it. */
+  /** The runs that the report simulates. */
   shown: Shown | undefined;
-  /** The answer on show. */
+  /** The displayed answer. */
   page: Answer | undefined;
   private status: Pick<ReportUpdate, 'stale' | 'notice'> = {};
-  /** The tab that the next answer turns to. */
+  /** The tab to open with the next answer. */
   private tab: ReportPlace | undefined;
-  /** The page that the frame was loaded with. */
+  /** The HTML that the frame was loaded with. */
   private loaded = '';
-  /** What the frame has, and the clicks that were heard from it. Nothing until its script runs. */
+  /** The frame's current HTML, and the number of clicks received from it. Undefined until the frame's script has started. */
   private frame: { html: string; clicks: number } | undefined;
   private running: AbortController | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** An answer is wanted, as soon as the page is in sight and no request is under way. */
+  /** True if a refresh is needed. It starts once the page is visible and no request is running. */
   private isDue = false;
   /** The requests of *What if*. */
   private readonly trials = new StagedRequests(
@@ -99,13 +99,13 @@ export class ReportHost {
     else this.take(answer);
   }
 
-  /** Simulates a run in the report, or none. */
+  /** Simulates a run in the report, or clears the simulation if `shown` is undefined. */
   simulate(shown: Shown | undefined): Promise<void> {
     this.editor.draw(shown);
     return this.show(this.uri, { shown, tab: shown && 'failures' });
   }
 
-  /** One of its files was edited. The page fades at once, and is drawn anew when the typing pauses. */
+  /** Handles an edit of one of the report's files. The page fades immediately, and is refreshed once typing pauses. */
   edited(): void {
     this.trials.cancel();
     this.cancel();
@@ -113,7 +113,7 @@ export class ReportHost {
     this.refreshSoon();
   }
 
-  /** The answer may have changed without an edit: with a setting, or a file that the server has read meanwhile. */
+  /** Schedules a refresh. The answer can change without an edit, as after a new setting or a newly read file. */
   refreshSoon(): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
@@ -122,12 +122,12 @@ export class ReportHost {
     }, settleMs);
   }
 
-  /** Asks for an answer that is due. The editor calls it when the page comes into sight. */
+  /** Starts a refresh that is due. The editor calls this when the page becomes visible. */
   catchUp(): void {
     if (this.isDue && this.running === undefined) void this.refresh();
   }
 
-  /** Gives up the page on show. The next answer is loaded as a new page. */
+  /** Discards the displayed page, so that the next answer is loaded as a new page. */
   leave(): void {
     this.trials.cancel();
     this.cancel();
@@ -135,7 +135,7 @@ export class ReportHost {
     [this.page, this.frame] = [undefined, undefined];
   }
 
-  /** Ends the request that is under way, and the wait for the next. */
+  /** Cancels the running request and the scheduled refresh. */
   cancel(): void {
     clearTimeout(this.timer);
     this.running?.abort();
@@ -147,10 +147,10 @@ export class ReportHost {
       this.frame = { html: this.loaded, clicks: 0 };
       this.publish();
     }
-    // Until then, a message comes from the page of another document.
+    // Until the new page reports `ready`, any message comes from the page of another document.
     if (this.frame === undefined || message.type === 'ready') return;
     if (message.type === 'down') {
-      // The page has drawn the click already, so it needs even the same answer again.
+      // The page has already drawn the click, so it needs the next answer even if that is unchanged.
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
       this.outdate('run');
@@ -170,7 +170,7 @@ export class ReportHost {
     else this.editor.hear(message);
   }
 
-  /** The URI behind a `data-path` of the page; nothing for a path that the server did not name. */
+  /** Returns the URI for a `data-path` of the page, or undefined for a path that the server did not list. */
   uriOf(path: string | undefined): string | undefined {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
@@ -181,7 +181,7 @@ export class ReportHost {
     if (this.isDue) return;
     this.running = new AbortController();
     const { signal } = this.running;
-    // If this request fails, the whole answer says why.
+    // Ignore an error of this request, because the full answer reports the same problem.
     if (order !== undefined) this.sendHeadline(signal).catch(() => undefined);
     const answer = await this.ask(signal).catch((error: unknown) => ({ error }));
     if (signal.aborted) return;
@@ -191,7 +191,7 @@ export class ReportHost {
     this.catchUp();
   }
 
-  /** Shows the judge's verdict on a crash while its simulation is under way. */
+  /** Shows the headline of a crash while its simulation is still running. */
   private async sendHeadline(signal: AbortSignal): Promise<void> {
     const { uri, shown } = this;
     if (shown?.fail === undefined || (shown.how ?? 'crash') !== 'crash' || shown.writes) return;
@@ -211,7 +211,8 @@ export class ReportHost {
     const run = shown && (await editor.request<SimulateAnswer>(simulateRequest, { uri, ...shown }, signal));
     if (run?.html) return run;
     signal.throwIfAborted();
-    // The part that fails may be gone from the text for now. The run stays, because it may come back.
+    // Fall back to the plain report but keep the run, because the failed part may be only temporarily missing from
+    // the text.
     const params = { uri, tab: readTab(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
     return page && { ...page, ...(run?.problem !== undefined && { problem: run.problem }) };
@@ -220,7 +221,8 @@ export class ReportHost {
   private take(answer: Answer): void {
     const { page, tab } = this;
     const { broken, problem } = answer;
-    // Half a file would give answers about half a cluster. The last whole one stays, unless the reader asks for a tab.
+    // A file with a syntax error may describe a partial cluster, so keep the last good page unless the user asked for
+    // a tab.
     if (broken && page && !page.broken && tab === undefined) {
       this.page = { ...page, files: { ...page.files, ...answer.files } };
       this.status = { stale: 'files', notice: broken };
@@ -237,7 +239,7 @@ export class ReportHost {
     this.editor.draw(this.shown, answer);
   }
 
-  /** The last page stays, with what was typed into it. */
+  /** Shows why there is no answer. The last page stays, with the values that were typed into it. */
   private refuse(sentence: string): void {
     this.status = { stale: 'files', notice: { sentence } };
     if (this.page === undefined) this.editor.showNothing(sentence);

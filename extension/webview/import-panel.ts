@@ -4,15 +4,15 @@ import { commands } from '../../server/src/protocol/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
 
-/** The page of the latest import. It stays open while the reader runs the commands that it lists. */
+/** Shows the page of the latest import. It stays open while the user runs the commands that it lists. */
 export class ImportPanel {
   private panel: WebviewPanel | undefined;
-  /** A file of the cluster that the page is about. */
+  /** A file of the imported cluster. */
   private cluster: Uri | undefined;
 
   constructor(private readonly paste: (into: Uri) => void) {}
 
-  /** The cluster of the page, while the page has the focus. */
+  /** The cluster of the page, or undefined if the page does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.panel?.active === true ? this.cluster : undefined;
   }

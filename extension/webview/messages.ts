@@ -1,35 +1,41 @@
-/** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
+/**
+ * This module defines the messages between a page and the extension. A page is not trusted, so its messages are
+ * validated.
+ */
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import { type ActMessage, readAct } from './acts/message';
 
-/** A click on something that has a place in the source. */
+/** A click on an element that links to a place in the source. */
 export interface RevealMessage {
   readonly type: 'reveal';
-  /** As the page's `data-path` has it; without it, the report's own document. */
+  /** The element's `data-path`. If it is absent, the link is to the report's own document. */
   readonly path?: string;
-  /** From 0. */
+  /** The line, counted from 0. */
   readonly line: number;
   readonly character: number;
 }
 
-/** A click on the button that plays the failure chosen in the drawing. */
+/** A click on the button that simulates the failure chosen in the drawing. */
 export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
 
-/** A click that fails a part of the drawing or brings it back. Parts go by their paths. */
+/** A click that fails or restores a part of the drawing. `add` and `remove` have the paths of the parts. */
 export interface DownMessage {
   readonly type: 'down';
   readonly cluster: string;
-  /** Nothing was down in this cluster, so the click begins a new run. */
+  /** True if nothing was down in this cluster, so that the click starts a new run. */
   readonly isFirst: boolean;
   readonly add: readonly string[];
   readonly remove: readonly string[];
 }
 
-/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown, or to undo its edit. After an import: to add the clipboard, to size or to design. In the form: to save the plan. */
+/**
+ * A click on a button without parameters. A simulation has `another`, `scenarios`, `compare`, `save` and `clear`. A
+ * change plan has `markdown` and `undo`. An import has `paste`, `size` and `designs`. The sizing form has `save`.
+ */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
 }
@@ -47,7 +53,7 @@ export const asks = [
   'designs',
 ] as const;
 
-/** The boxes of a change plan, after a click on one. */
+/** The state of all checkboxes of a change plan, sent after a click on one. */
 export interface TicksMessage {
   readonly type: 'ticks';
   readonly ticks: readonly boolean[];
@@ -56,14 +62,14 @@ export interface TicksMessage {
 /** A click on the button that writes a design. */
 export interface DesignMessage {
   readonly type: 'design';
-  /** From 0. */
+  /** The index of the design. */
   readonly index: number;
 }
 
-/** The controls of a live page that the reader has changed, by their names. The page wants to be drawn for them. */
+/** A live page's request for new content. `inputs` has the values that the user has changed, by control name. */
 export interface InputsMessage {
   readonly type: 'inputs';
-  /** Counts the page's requests. */
+  /** The serial number of the request within the page. */
   readonly serial: number;
   readonly inputs: Readonly<Record<string, string>>;
   /** In a report: the ids of the form and of its cluster. */
@@ -71,32 +77,32 @@ export interface InputsMessage {
   readonly cluster?: string | undefined;
 }
 
-/** What a live page gets for its request `serial`: a page to take the parts from, or why there is none. */
+/** The answer to a live page's request `serial`: the HTML to take the parts from, or the reason why there is none. */
 export type PageUpdate = { readonly serial: number } & (
   | { readonly html: string }
   | { readonly problem: string }
 );
 
-/** The script of a page runs. A message to the page before that is lost. */
+/** The page's script has started. Any message sent to the page before this is lost. */
 export interface ReadyMessage {
   readonly type: 'ready';
   readonly uri: string;
 }
 
-/** How the report of `uri` stands, after so many `clicks` in the drawing of its page. */
+/** The state of the report of `uri`. `clicks` is the number of clicks in the drawing that this state accounts for. */
 export interface ReportUpdate {
   readonly type: 'report';
   readonly uri: string;
   readonly clicks: number;
-  /** A newer page to take the answer from. */
+  /** A newer page whose content replaces the displayed content. */
   readonly html?: string | undefined;
-  /** The headline of the run that is under way. Its figures are still to come. */
+  /** The headline of a simulation that is still running. */
   readonly early?: LossVerdict;
-  /** The tab to open at its top. */
+  /** The tab to open, scrolled to its top. */
   readonly tab?: ReportPlace | undefined;
-  /** The answer on show is of another run, or of earlier texts. */
+  /** Set if the displayed answer belongs to another run, or to earlier texts. */
   readonly stale?: 'run' | 'files';
-  /** Why the answer is not the one that was asked for. */
+  /** The reason why the displayed answer is not the requested one. */
   readonly notice?: BrokenFile | Pick<BrokenFile, 'sentence'> | undefined;
 }
 
@@ -111,21 +117,21 @@ export type PageMessage =
   | DownMessage
   | AskMessage;
 
-/** What a page leaves behind, so that it can be shown again after a restart. */
+/** The state that a page saves, so that it can be restored after a restart. */
 export interface PageState {
   readonly uri: string;
-  /** What is played in it. */
+  /** The runs that the page simulates. */
   readonly played?: Shown;
-  /** How far the reader had scrolled, in CSS pixels. */
+  /** The scroll position, in CSS pixels. */
   readonly scrollPx: number;
-  /** The ids of the open tab's panel and of the open folds. */
+  /** The ids of the open tab's panel and of the expanded sections. */
   readonly panel?: string;
   readonly folds?: readonly string[];
-  /** The nonce of the page that left it. */
+  /** The nonce of the page that saved this state. */
   readonly page?: string;
 }
 
-/** Reads a message from the page; nothing where it is none of ours. */
+/** Validates a message from the page. Returns undefined if it is not a valid `PageMessage`. */
 export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
   if (value.type === 'act') return readAct(value);
@@ -157,7 +163,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
   return typeof path === 'string' ? { type: 'reveal', path, line, character } : undefined;
 }
 
-/** Reads the state of a page; nothing where it does not name a document. */
+/** Validates the saved state of a page. Returns undefined if it names no document. */
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
   const { uri, scrollPx, panel, folds, page } = value;
@@ -172,7 +178,7 @@ export function readState(value: unknown): PageState | undefined {
   };
 }
 
-/** Reads what is played in a page; nothing where it names no run. */
+/** Validates the runs of a page. Returns undefined if the value describes no run. */
 export function readShown(value: unknown): Shown | undefined {
   const run = readRun(value);
   const compared = isRecord(value) ? readRun(value.compared) : undefined;

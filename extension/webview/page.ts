@@ -1,16 +1,16 @@
-/** Makes a page of the report fit for a webview: its nonce, its security policy, and the script that leads back. */
+/** This module prepares a page for a webview by adding its nonce, its security policy and the bridge script. */
 
 export interface PageSetting {
   readonly nonce: string;
-  /** The source of the extension's own files, as the webview names it. */
+  /** The webview's Content Security Policy source for the extension's own files. */
   readonly cspSource: string;
-  /** The code of `bridge.ts`. It stands in the page: while a file loads, the page would show and lose clicks. */
+  /** The code of `bridge.ts`. It is inlined, because clicks would be lost while an external script loads. */
   readonly bridge: string;
-  /** The document that the report is about. */
+  /** The URI of the report's document. */
   readonly documentUri: string;
 }
 
-/** Fills in a page as `regionwise/report` hands it out. */
+/** Returns a page from the server with its nonce, security policy and bridge script. */
 export function webviewPage(html: string, setting: PageSetting): string {
   const { nonce, documentUri } = setting;
   const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}">${setting.bridge}</script>`;
@@ -18,7 +18,7 @@ export function webviewPage(html: string, setting: PageSetting): string {
   return insertBefore(insertAfter(filled, /<head[^>]*>/i, policy(setting)), /<\/body>/i, bridge);
 }
 
-/** A page with nothing but a sentence, for when there is no report. */
+/** Returns a page with a single sentence, to show if there is no report. */
 export function messagePage(message: string): string {
   return `<!DOCTYPE html><html><head></head><body><p>${escapeHtml(message)}</p></body></html>`;
 }

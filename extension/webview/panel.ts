@@ -29,16 +29,16 @@ import { showPage } from './show-page';
 
 export const reportViewType = 'regionwise.report';
 
-/** A server that has only just heard of a plan or a scenario may not have read its topology yet. */
+/** The retries for finding a topology. The server may not yet have read the topology of a newly opened plan or scenario. */
 const [retriesMost, retryMs] = [10, 500];
 
 const options = { enableScripts: true, localResourceRoots: [] };
 
-/** The report beside the editor. Like the preview of Markdown, there is one, and it follows the active file. */
+/** Shows the report beside the editor. Like the Markdown preview, there is only one, and it follows the active file. */
 export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   private readonly host: ReportHost;
   private panel: WebviewPanel | undefined;
-  /** Counts the turns to a cluster, so that a slow one does not undo a later one. */
+  /** The number of switches to a cluster so far, so that a slow switch does not override a later one. */
   private turns = 0;
 
   constructor(
@@ -50,38 +50,38 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     this.host = new ReportHost(this, new Actions(editorHost(session, changes)));
   }
 
-  /** Lets the editor bring back the panel that was open when it was closed. */
+  /** Registers the serializer with which VS Code restores the panel after a restart. */
   register(): Disposable {
     return window.registerWebviewPanelSerializer(reportViewType, this);
   }
 
   /**
-   * Shows the report of a topology. Without a run, a simulated failure stays in it, because it is one of this topology.
-   * A scenario is cleared.
+   * Shows the report of a topology. If no run is given, a simulated failure is kept, but a simulated scenario is
+   * cleared.
    */
   async open(uri: Uri, showing: Showing): Promise<void> {
     const isScenario = showing.shown === undefined && this.outcomes.failureOf(uri)?.scenario !== undefined;
     if (isScenario) this.outcomes.clear(uri);
     const beside = { viewColumn: ViewColumn.Beside, preserveFocus: true };
-    // What was typed is only in the page.
+    // Keep the page alive while it is hidden, because typed values exist only in the page.
     const kept = { ...options, retainContextWhenHidden: true };
     if (this.panel) this.panel.reveal(undefined, true);
     else this.adopt(window.createWebviewPanel(reportViewType, l10n.t('Report'), beside, kept));
     await this.turnTo(uri, { ...showing, tab: showing.tab ?? (isScenario ? 'overview' : undefined) });
   }
 
-  /** Ends the simulation of a topology, on its lines and in its report. */
+  /** Clears the simulation of a topology, from its lines and from its report. */
   async clear(uri: Uri): Promise<void> {
     if (this.host.uri === uri.toString()) await this.host.simulate(undefined);
     else this.outcomes.clear(uri);
   }
 
-  /** The topology of the report, while that has the focus. */
+  /** The topology of the report, or undefined if the report does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.panel?.active ? this.uri : undefined;
   }
 
-  /** Whether the report simulates the failure of a topology again whenever the text changes. */
+  /** Returns true if the report simulates the topology's failure again whenever the text changes. */
   follows(uri: Uri): boolean {
     return this.host.uri === uri.toString() && this.host.shown !== undefined && this.isVisible();
   }
@@ -94,7 +94,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     await this.host.show(known.uri, { shown: known.played });
   }
 
-  /** The server has analysed a document anew: what its report says may have changed with it. */
+  /** Schedules a refresh if the server has analysed the report's document again. */
   analysed(uri: string): void {
     if (this.panel !== undefined && uri === this.host.uri) this.host.refreshSoon();
   }
@@ -166,12 +166,12 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
         if (message !== undefined) host.hear(message);
       }),
       panel.onDidChangeViewState(() => host.catchUp()),
-      // The session has logged why the server did not answer.
+      // Ignore errors, because the session has already logged why the server did not answer.
       window.onDidChangeActiveTextEditor((editor) => this.follow(editor?.document).catch(() => undefined)),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length === 0) return;
         if (this.isSource(document)) host.edited();
-        // A neighbour may become a file of the cluster.
+        // An edited file in the same folder may become a part of the cluster.
         else if (isOurs(document) && folderOf(document.uri) === folderOf(this.uri)) host.refreshSoon();
       }),
       workspace.onDidChangeConfiguration((event) => {
@@ -186,7 +186,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     });
   }
 
-  /** Another file of the same cluster, and a file of none, leave the report as it is. */
+  /** Switches the report to a document's cluster. A file of the same cluster, or of no cluster, changes nothing. */
   private async follow(document: TextDocument | undefined): Promise<void> {
     if (document === undefined) return;
     const turn = ++this.turns;
@@ -203,7 +203,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
       await this.turnTo(topology, {});
   }
 
-  /** What is drawn on the lines and what the report says go together. */
+  /** Shows the report of a topology with the failure that is drawn on its lines, so that the two agree. */
   private turnTo(uri: Uri, { shown, tab, answer }: Showing): Promise<void> {
     this.turns += 1;
     return this.host.show(uri.toString(), {

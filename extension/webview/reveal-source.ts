@@ -2,7 +2,7 @@ import { Position, Range, Selection, TextEditorRevealType, Uri, ViewColumn, wind
 import { reopen } from '../src/documents';
 import type { RevealMessage } from './messages';
 
-/** Follows a link of a page into the file at a URI. */
+/** Opens the file at `target` and selects the word at the position of a clicked link. */
 export async function revealSource(
   target: string | undefined,
   { line, character }: RevealMessage,

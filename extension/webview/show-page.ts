@@ -1,10 +1,10 @@
 import type { Webview } from 'vscode';
 import { webviewPage } from './page';
 
-/** Set by esbuild.mjs. */
+/** The bundle of `bridge.ts`. esbuild.mjs defines this constant. */
 declare const REGIONWISE_BRIDGE: string;
 
-/** Shows a page of the server. It keeps `documentUri` in its state, by which it is found after a restart. */
+/** Shows a page from the server. The page saves `documentUri` in its state, which identifies it after a restart. */
 export function showPage(webview: Webview, html: string, documentUri: string): void {
   const nonce = globalThis.crypto.randomUUID();
   webview.html = webviewPage(html, {

@@ -1,6 +1,6 @@
 import type { ChangePlan } from '../../server/src/protocol/requests';
 
-/** The plan with these of its boxes ticked, in both forms. */
+/** Returns the plan with these checkboxes ticked, in both its HTML and its Markdown. */
 export function withTicks(plan: ChangePlan, ticks: readonly boolean[]): ChangePlan {
   const mark = (text: string, boxes: RegExp, ticked: string, empty: string) => {
     let at = 0;

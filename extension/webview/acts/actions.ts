@@ -1,4 +1,4 @@
-/** Carries out the buttons of a report, for VS Code and the playground alike. */
+/** This module handles the buttons of a report that change files, for both VS Code and the playground. */
 
 import type {
   ActionEdit,
@@ -9,18 +9,21 @@ import type {
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
 
-/** What an action does to one file. */
+/** The change that an action makes to one file. */
 export interface FileChange {
   readonly uri: string;
   readonly isNew: boolean;
-  /** The version that the edits were made for; null for a file that was not open. */
+  /** The document version that the edits were made for, or null if the file was not open. */
   readonly version: number | null;
-  /** Of a file that exists and was not open: the text that the edits were made for. */
+  /** For an existing file that was not open, the text that the edits were made for. */
   readonly text: string | undefined;
   readonly edits: DocumentEdit['edits'];
 }
 
-/** Tells whether a document has the text that a change was made for. An editor gives all lines the same ending. */
+/**
+ * Returns true if a document has the text that a change was made for. Line endings are ignored, as editors normalise
+ * them.
+ */
 export function isMadeFor(
   { version, text }: Pick<FileChange, 'version' | 'text'>,
   document: { readonly version: number; getText(): string },
@@ -30,20 +33,20 @@ export function isMadeFor(
   return text !== undefined && withPlainEnds(document.getText()) === withPlainEnds(text);
 }
 
-/** What differs between the hosts. */
+/** The operations that VS Code and the playground each implement in their own way. */
 export interface ActionHost {
-  /** Sends `regionwise/reportAction`. A failure is answered with a message. */
+  /** Sends `regionwise/reportAction`. If the request fails, the answer is a message. */
   request(params: ReportActionParams): Promise<ReportActionAnswer>;
-  /** Opens the form for sizing, with the fields of `keys` in focus. */
+  /** Opens the sizing form, with the focus on the fields of `keys`. */
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
-  /** Applies all changes as one step that can be undone, or none. `outdated`: a text has changed meanwhile. */
+  /** Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile. */
   apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
   show(message: string): void;
   /** Sends `regionwise/change`, and shows its page or its problem. */
   showChangePlan(params: RolloutParams): Promise<void>;
 }
 
-/** An edit that a keystroke has outdated is worked out again, at most so often. */
+/** The maximum number of attempts to apply an edit that keystrokes keep outdating. */
 const attemptsMost = 3;
 
 export class Actions {
@@ -84,7 +87,7 @@ export class Actions {
   }
 }
 
-/** Returns what an edit does to each file. */
+/** Splits an edit into the change for each file. */
 export function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
   const created = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
   return documentChanges.flatMap((change) => {

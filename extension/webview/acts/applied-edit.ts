@@ -1,15 +1,15 @@
 import { EventEmitter, Range, type Uri, WorkspaceEdit, window, workspace } from 'vscode';
 
-/** A changed file. `before` is undefined if it is new. */
+/** A changed file. `before` is undefined if the file is new. */
 export interface Changed {
   readonly uri: Uri;
   readonly before: string | undefined;
   readonly after: string;
-  /** No editor shows it and it had no unsaved changes, so nobody else would save it. */
+  /** True if the extension saved the file, because no editor shows it and it had no unsaved changes. */
   readonly isSaved: boolean;
 }
 
-/** The edit of a button. Its notice and its change plan can both take it back. */
+/** The applied edit of a button. Both its notification and its change plan can undo it. */
 export class AppliedEdit {
   isUndone = false;
   private readonly undone = new EventEmitter<void>();
@@ -17,7 +17,7 @@ export class AppliedEdit {
 
   constructor(
     private readonly changed: readonly Changed[],
-    /** What to say if the files have been edited since. */
+    /** The warning to show if the edit cannot be undone because the files have been edited since. */
     private readonly refusal: string,
   ) {}
 
@@ -29,7 +29,7 @@ export class AppliedEdit {
   }
 
   private async restore(): Promise<boolean> {
-    // VS Code closes a document that no editor shows after a while.
+    // Reopen the documents, because VS Code eventually closes a document that no editor shows.
     const files = await Promise.all(
       this.changed.map(async (one) => ({ ...one, document: await workspace.openTextDocument(one.uri) })),
     );

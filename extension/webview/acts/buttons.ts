@@ -1,4 +1,4 @@
-/** Runs inside the page: a button with `data-act` posts its action. */
+/** This module runs inside the page. It posts the action of a button with `data-act` to the host. */
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { type ActMessage, readAct } from './message';
 
@@ -9,17 +9,18 @@ export function connectActs(post: (message: ActMessage) => void): void {
   document.addEventListener('click', (event) => {
     const button = buttonOf(event);
     chip = button?.matches(chips) ? button : undefined;
-    // By the second click of a double click, another button may have moved under the pointer.
+    // Ignore the second click of a double click, because another button may have moved under the pointer.
     if (button === null || event.detail > 1) return;
     const { act = 'null', cluster } = button.dataset;
     const message = readAct({ action: JSON.parse(act), cluster });
     if (message !== undefined) post(message);
   });
-  // While its question is open, the page forgets which button had the focus.
+  // Restore the chip's focus, which the page loses while the chip's question is open.
   window.addEventListener('focus', () => {
     if (document.activeElement === document.body) chip?.focus({ preventScroll: true });
   });
-  // An answered chip is gone, and the next one takes the focus. A fix never does: a second Enter would apply it.
+  // When an answered chip disappears, focus the next chip. Never focus the next fix, because a second Enter would
+  // apply it.
   document.addEventListener(swapEvent, () => {
     if (chip?.isConnected !== false) return;
     chip = undefined;

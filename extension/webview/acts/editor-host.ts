@@ -1,4 +1,4 @@
-/** How VS Code applies the edit of an action. */
+/** This module applies the edit of a report's button in VS Code. */
 
 import {
   commands as editorCommands,
@@ -45,7 +45,7 @@ export function editorHost(session: Session, changes: ChangePanels): ActionHost 
   };
 }
 
-/** Makes all changes as one step, or none. With `savesUnseen`, it saves the files that no editor shows. */
+/** Applies all changes as one step, or none of them. With `savesUnseen`, also saves the files that no editor shows. */
 export async function applyChanges(
   changes: readonly FileChange[],
   savesUnseen: boolean,
@@ -81,7 +81,7 @@ export async function applyChanges(
   );
 }
 
-/** The focus stays in the report, where Undo does not reach the files. */
+/** Shows a notification with *Undo*, because the focus stays in the report, from which Ctrl+Z does not reach the files. */
 async function offerUndo(
   changed: readonly Changed[],
   edit: AppliedEdit,

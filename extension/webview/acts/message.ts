@@ -1,4 +1,4 @@
-/** What a page posts for a button that changes files. */
+/** The message that a page posts for a button that changes files. */
 import type { ReportAction } from '../../../server/src/protocol/report-action';
 
 export interface ActMessage {
@@ -7,7 +7,7 @@ export interface ActMessage {
   readonly cluster?: string;
 }
 
-/** Reads the message. The server checks the rest of the action. */
+/** Validates the message. Only the presence of `kind` is checked here, and the server validates the rest of the action. */
 export function readAct({ action, cluster }: Readonly<Record<string, unknown>>): ActMessage | undefined {
   if (!isAction(action)) return undefined;
   return { type: 'act', action, ...(typeof cluster === 'string' && { cluster }) };

@@ -1,10 +1,10 @@
-/** Asks the questions of the language server, one after the other. VS Code and the playground each show them their own way. */
+/** This module asks the language server's questions in sequence. VS Code and the playground each supply their own dialog. */
 import type { TopologyQuestion } from '../../../server/src/protocol/requests';
 
-/** The reader wants the question before. */
+/** The answer with which the user returns to the previous question. */
 export const goBack = Symbol('back');
 
-/** Shows one question. `problemOf` checks a text while it is typed. Undefined if the reader gives up. */
+/** Shows one question. `problemOf` validates a text during typing. Returns undefined if the user cancels. */
 export type Ask = (
   question: TopologyQuestion,
   problemOf: (typed: string) => Promise<string | undefined>,
@@ -12,17 +12,17 @@ export type Ask = (
 
 type Asking = { readonly question: TopologyQuestion };
 
-/** The next question after these answers, or what they lead to. */
+/** Returns the next question for these answers, or the final result. */
 export type Next<Last> = (answers: Readonly<Record<string, string>>) => Promise<Asking | Last>;
 
-/** Asks until `next` has no more questions, and returns what it has then. Undefined if the reader gives up. */
+/** Asks questions until `next` has no more, and returns its final result. Returns undefined if the user cancels. */
 export async function askEach<Last extends object>(next: Next<Last>, ask: Ask): Promise<Last | undefined> {
   const given: [id: string, value: string][] = [];
   for (;;) {
     const step = await next(Object.fromEntries(given));
     if (!isAsking(step)) return step;
     const { id } = step.question;
-    // An answer that cannot be taken is asked for again.
+    // The server repeats a question whose answer it refused, so drop that answer and all later ones.
     const at = given.findIndex(([other]) => other === id);
     if (at >= 0) given.splice(at);
     const value = await ask(step.question, async (typed) => {

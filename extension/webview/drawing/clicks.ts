@@ -1,13 +1,16 @@
-/** Runs inside the page of the report: a click in a drawing fails a part or brings it back, and the host sends the answer. */
+/**
+ * This module runs inside the report's page. A click in a drawing fails or restores a part, and the host sends the
+ * answer.
+ */
 import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
 import { turnTo } from '../swap/turn-to';
 import { afterClick, isDown, type Part } from './down';
 
-/** What is down in each cluster: as its last answer says, with the clicks since then. */
+/** The parts that are down in each cluster, according to the last answer and the clicks since then. */
 const downIn = new WeakMap<Element, readonly Part[]>();
 
-/** Connects the drawings. That of a scenario or an operation keeps its answers for one part alone. */
+/** Makes the drawings clickable. The drawing of a scenario or an operation keeps its popups for single failures instead. */
 export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
   prepare('.cluster', (cluster) => {
     const chips = all<HTMLButtonElement>(cluster, '.down [data-part-down]');
@@ -40,7 +43,7 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
   });
 }
 
-/** The overview shows the cluster as it runs, also while a failure is simulated. */
+/** Returns true if a drawing shows the simulated failure. The overview's drawing shows the real state instead. */
 function showsDown(drawing: Element): boolean {
   return drawing.matches('.simulation *, .choosing');
 }

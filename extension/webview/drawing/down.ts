@@ -1,4 +1,4 @@
-/** What a click in the drawing, a row of the list of failures or a row of the side bar does to the parts that are down. */
+/** This module computes which parts are down after a click in the drawing, in the list of failures or in the side bar. */
 import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
 import type { Run, Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
@@ -6,20 +6,20 @@ import type { DownMessage } from '../messages';
 
 /** Something that can fail: a zone, a rack, a machine or an instance. */
 export interface Part {
-  /** As `--fail` takes it. */
+  /** The part in the syntax of `--fail`. */
   readonly path: string;
-  /** The instances of the drawing that fail with it. */
+  /** The instances that fail with the part. */
   readonly nodes: readonly string[];
 }
 
-/** A part is down when all of its instances are, whichever parts took them along. */
+/** Returns true if all instances of a part are down, whichever parts caused that. */
 export function isDown(part: Part, down: readonly Part[]): boolean {
   return part.nodes.every((node) => down.some(({ nodes }) => nodes.includes(node)));
 }
 
 /**
- * What is down after a click. A part that fails replaces those inside it. Where a part comes back inside a larger one,
- * the rest of the larger one stays down, in the largest of `all` that fit.
+ * Returns the parts that are down after a click. A newly failed part replaces the parts inside it. If a part is
+ * restored inside a larger failed part, the remainder stays down, expressed as the largest parts of `all` that fit.
  */
 export function afterClick(clicked: Part, down: readonly Part[], all: readonly Part[]): Part[] {
   if (!isDown(clicked, down)) return [...down.filter((part) => !isDown(part, [clicked])), clicked];
@@ -38,7 +38,7 @@ export function downIn(
   return down.filter((part) => part.cluster === undefined || (cluster ?? part.cluster) === part.cluster);
 }
 
-/** Returns the run on show with the parts of `added`. In another cluster, `added` begins a new run. */
+/** Returns the displayed run plus the parts of `added`. If `added` is in another cluster, it starts a new run. */
 export function runWith(
   menu: Pick<FailureMenu, 'parts' | 'down'>,
   shown: Shown | undefined,
@@ -48,7 +48,7 @@ export function runWith(
   if (down.length === 0) return added;
   const parts = menu.parts.filter(({ cluster }) => cluster === menu.down[0]?.cluster);
   for (const path of failedParts(added)) {
-    // What was typed may be spelled otherwise than the menu has it.
+    // A typed path may be spelled differently from the menu's paths.
     const part = parts.find((one) => one.path === path) ?? { path, nodes: [path] };
     if (!isDown(part, down)) down = afterClick(part, down, []);
   }
@@ -56,8 +56,8 @@ export function runWith(
 }
 
 /**
- * The run after a click; nothing where no part is left. The page sends a change and not a list, because the page of an
- * earlier answer may not know of every click.
+ * Returns the run after a click, or undefined if no part is left down. The page sends a difference rather than a
+ * list, because a page from an earlier answer may not reflect every click.
  */
 export function runAfter(
   shown: Shown | undefined,

@@ -1,8 +1,8 @@
-/** Runs inside the page of the report: keeps the reader's place in the drawing from a click to its answer. */
+/** This module runs inside the report's page. It keeps the scroll position and the focus from a click until its answer. */
 
 /**
- * Notes where a clicked part is now. The function that it returns brings the same part of the next answer to that height,
- * so that it stays under the pointer, and gives it the focus. After a click on a chip, the next chip gets the focus.
+ * Records the position of a clicked part. The returned function scrolls the same part in the next answer to that
+ * position, so that it stays under the pointer, and focuses it. After a click on a chip, the next chip is focused.
  */
 export function holdPlace(clicked: HTMLElement): () => void {
   const { fail } = clicked.dataset;
@@ -19,13 +19,13 @@ export function holdPlace(clicked: HTMLElement): () => void {
     const chip = fail === undefined ? panel?.querySelector<HTMLElement>('[data-part-down]') : undefined;
     const part = chip ?? alike(panel)[index];
     if (part === undefined) return;
-    // No page takes the focus from the text.
+    // Never take the focus away from the text editor.
     if (document.hasFocus()) part.focus({ preventScroll: true });
     if (fail !== undefined) bringTo(part, top);
   };
 }
 
-/** Scrolls until a part is so far from the top of the window, and adds room where the page ends too early. */
+/** Scrolls until a part is `topPx` below the top of the window, and adds padding if the page is too short for that. */
 function bringTo(part: HTMLElement, topPx: number): void {
   const [title, main] = [part.closest('.topology')?.previousElementSibling, part.closest('main')];
   if (!(title instanceof HTMLElement) || main === null) return;

@@ -1,9 +1,9 @@
-/** Runs inside the page of a form: gives the focus to the field that the form was opened for. */
+/** This module runs inside the page of a form. It focuses the field that the form was opened for. */
 
 export function connectFocus(): void {
   const id = document.querySelector<HTMLElement>('[data-focus]')?.dataset.focus;
   const field = id === undefined ? null : document.getElementById(id);
-  // A group of buttons passes the focus on to one of them.
+  // For a group of radio buttons, focus one of its buttons.
   const target = field?.querySelector<HTMLElement>(':checked') ?? field?.querySelector('input') ?? field;
   if (target === null) return;
   const focus = () => {
@@ -11,6 +11,6 @@ export function connectFocus(): void {
     target.scrollIntoView({ block: 'center' });
   };
   focus();
-  // VS Code loads a page out of sight, where it cannot take the focus yet.
+  // VS Code loads a page while it is hidden, so the page may not be able to take the focus yet.
   if (!document.hasFocus()) window.addEventListener('focus', focus, { once: true });
 }

@@ -1,4 +1,4 @@
-/** Writes what is typed into the form for sizing into the plan's document, for VS Code and the playground alike. */
+/** This module writes the inputs of the sizing form into the plan's document, for both VS Code and the playground. */
 
 import type { PlanForm, PlanFormAnswer, PlanFormParams } from '../../../server/src/protocol/plan-form';
 import { changesOf, type FileChange } from '../acts/actions';
@@ -6,46 +6,46 @@ import type { PageMessage, PageUpdate } from '../messages';
 
 export type Inputs = Readonly<Record<string, string>>;
 
-/** What differs between the hosts. */
+/** The operations that VS Code and the playground each implement in their own way. */
 export interface FormEditor {
-  /** Sends `regionwise/planForm` for the cluster of the form. A failure is answered with a message. */
+  /** Sends `regionwise/planForm` for the form's cluster. If the request fails, the answer is a message. */
   request(params: Omit<PlanFormParams, 'uri' | 'cluster'>): Promise<PlanFormAnswer>;
   /** Edits the plan without saving it. */
   apply(changes: readonly FileChange[]): Promise<'done' | 'outdated' | 'refused'>;
-  /** Puts a whole page in the place of the one on show. */
+  /** Replaces the displayed page with a new one. */
   load(form: PlanForm): void;
   post(update: PageUpdate): void;
-  /** Remembers the inputs that are not in the plan, for the next time that the form opens. */
+  /** Stores the inputs that are not in the plan, for the next time that the form opens. */
   keep(inputs: Inputs): void;
   /** Saves the plan if it exists, and returns whether that worked. */
   save(planUri: string): Promise<boolean>;
   close(): void;
 }
 
-/** The plan is edited when the typing pauses for so long. */
+/** The debounce delay between typing and editing the plan. */
 const settleMs = 250;
 
-/** An edit that another one has outdated is worked out again, at most so often. */
+/** The maximum number of attempts to apply an edit that other edits keep outdating. */
 const attemptsMost = 4;
 
 export class FormHost {
-  /** The text that the inputs are written into, and the text that the form left the plan with. */
+  /** `base` is the text that the inputs are written into, and `left` is the plan's text after the form's last edit. */
   private since: { readonly base: string; readonly left: string } | undefined;
-  /** The inputs that are in the plan. */
+  /** The inputs that have been written to the plan. */
   private written: Inputs = {};
-  /** The last request of the page. */
+  /** The serial number of the page's last request. */
   private serial = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** The rounds of `write` follow one another. */
+  /** The queue that makes the calls of `write` run one after another. */
   private queue: Promise<unknown> = Promise.resolve();
 
-  /** `inputs` are those that `keep` was last given. */
+  /** `inputs` are the unwritten inputs that were last passed to `keep`. */
   constructor(
     private readonly editor: FormEditor,
     private inputs: Inputs,
   ) {}
 
-  /** Loads the page with the fields of `keys` in focus. Returns why there is none. */
+  /** Loads the page with the focus on the fields of `keys`. Returns an error message if there is no form. */
   async show(keys?: readonly string[]): Promise<string | undefined> {
     const answer = await this.flush(keys ?? []);
     return 'message' in answer ? answer.message : undefined;
@@ -60,13 +60,13 @@ export class FormHost {
     this.refreshSoon();
   }
 
-  /** An input or one of the cluster's files has changed. */
+  /** Schedules a refresh, after an input or one of the cluster's files has changed. */
   refreshSoon(): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => void this.refresh(), settleMs);
   }
 
-  /** Writes what has been typed, without waiting for a pause. With `keys`, the page is loaded anew. */
+  /** Writes the typed inputs immediately. With `keys`, also reloads the page. */
   flush(keys?: readonly string[]): Promise<PlanFormAnswer> {
     clearTimeout(this.timer);
     const answer = this.queue.then(() => this.write(keys));
@@ -74,7 +74,7 @@ export class FormHost {
     return answer;
   }
 
-  /** Shows the fields at once, and then the verdict. */
+  /** Updates the fields first, and the slower verdict afterwards. */
   private async refresh(): Promise<void> {
     const { serial, inputs } = this;
     const form = await this.flush();
@@ -89,7 +89,7 @@ export class FormHost {
     const form = await this.flush();
     if ('message' in form) return this.post(this.serial, form);
     const isSaved = form.written === '' || (await this.editor.save(form.plan.uri));
-    // The form stays open to show what is not in the plan.
+    // If an input is invalid, keep the form open to show which one is not in the plan.
     if (form.refused.length > 0) this.post(this.serial, form);
     else if (isSaved) this.editor.close();
   }
@@ -101,7 +101,7 @@ export class FormHost {
       const form = await this.editor.request({ inputs, base: since?.base, keys, onlyForm: true });
       if ('message' in form) return form;
       if (since !== undefined && !isSameText(form.plan.text, since.left)) {
-        // Somebody else has edited the plan. Their text counts, and the page starts again from it.
+        // The plan was edited outside the form. That text takes precedence, so reload the page from it.
         [this.inputs, this.written, this.since] = [this.unwritten(), {}, undefined];
         keys ??= [];
         continue;
@@ -126,7 +126,7 @@ export class FormHost {
   }
 }
 
-/** An editor gives all lines the same ending. */
+/** Returns true if two texts differ at most in their line endings, which editors normalise. */
 function isSameText(a: string, b: string): boolean {
   return a.replace(/\r\n?/g, '\n') === b.replace(/\r\n?/g, '\n');
 }

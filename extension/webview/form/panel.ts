@@ -22,14 +22,14 @@ const viewType = 'regionwise.form';
 const options = { enableScripts: true, localResourceRoots: [] };
 
 interface OpenForm {
-  /** The topology and the id of its cluster, as JSON. The page keeps it for a reload. */
+  /** The topology's URI and the cluster's id, as JSON. The page saves it in its state, for a reload. */
   readonly subject: string;
   readonly topology: Uri;
   readonly host: FormHost;
   panel: WebviewPanel | undefined;
 }
 
-/** *Size this cluster…*: the form beside the editor. There is one at a time. */
+/** Shows the form of *Size this cluster…* beside the editor. Only one form is open at a time. */
 export class FormPanel implements WebviewPanelSerializer {
   private form: OpenForm | undefined;
 
@@ -38,17 +38,17 @@ export class FormPanel implements WebviewPanelSerializer {
     private readonly kept: Memento,
   ) {}
 
-  /** Lets the editor bring back the form after a reload. */
+  /** Registers the serializer with which VS Code restores the form after a reload. */
   register(): Disposable {
     return window.registerWebviewPanelSerializer(viewType, this);
   }
 
-  /** The topology of the form, while that has the focus. */
+  /** The topology of the form, or undefined if the form does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.form?.panel?.active ? this.form.topology : undefined;
   }
 
-  /** Opens the form of a topology. `keys` is a key of the plan or a list of them, whose fields get the focus. */
+  /** Opens the form of a topology. `keys` is one plan key or a list of them, and selects the fields to focus. */
   async open(topology: Uri, keys: unknown, cluster: unknown): Promise<void> {
     const subject = JSON.stringify([topology.toString(), ...(typeof cluster === 'string' ? [cluster] : [])]);
     if (this.form?.subject !== subject) this.form?.panel?.dispose();
@@ -87,7 +87,7 @@ export class FormPanel implements WebviewPanelSerializer {
         },
         load: ({ title, html }) => {
           if (this.form !== form) return;
-          // From the report, a third column would leave all three too narrow.
+          // If the report is active, reuse its column, because three columns would be too narrow.
           const column = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
           const own = { ...options, retainContextWhenHidden: true };
           const panel =

@@ -1,11 +1,11 @@
-/** Runs inside the page: the sliders and the − and + of *What if*, with *Reset* and *Apply*. */
+/** This module runs inside the page. It handles the controls of *What if*: sliders, − and + buttons, *Reset* and *Apply*. */
 import { on } from '../../../server/src/protocol/page-events';
 import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
 import { type Chosen, choose, isPresent, standing } from './steps';
 
-/** Keeps what the reader has chosen. That outlives the controls, which are drawn anew from the files after an edit. */
+/** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
 export class Controls {
-  /** By the id of the cluster. */
+  /** The chosen values, by the id of the cluster. */
   private readonly chosen = new Map<string, Chosen>();
 
   constructor(onChange: (form: HTMLElement) => void) {
@@ -31,14 +31,14 @@ export class Controls {
     on('click', '[data-reset]', (button) => set(button, () => ({})));
   }
 
-  /** The chosen values of a form, as the server takes them. */
+  /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
     return Object.fromEntries(
       Object.entries(this.of(form)).map(([name, { value }]) => [name, String(value)]),
     );
   }
 
-  /** Puts the chosen values into the controls. One that the files have by now, as after *Apply*, is no choice any more. */
+  /** Shows the chosen values in the controls. A value that the files now have, as after *Apply*, is no longer a choice. */
   show(form: HTMLElement): void {
     const elements = [...form.querySelectorAll<HTMLElement>('[data-control]')];
     if (elements.length === 0) return;
@@ -70,7 +70,7 @@ function showControl(element: HTMLElement, chosen: Chosen): void {
   element.classList.toggle('moved', text !== undefined);
   element.classList.toggle('unset', control.present === null);
   const reading = element.querySelector('.reading');
-  // A screen reader announces each change of an `output`.
+  // Write only if the text differs, because a screen reader announces each change of an `output`.
   if (
     reading !== null &&
     reading.textContent !== (text === undefined ? control.shown : `${before} → ${text}`)

@@ -1,29 +1,31 @@
 /**
- * Runs inside a live page: one with a form, which is a `data-inputs` element with controls and `data-part` elements. The page
- * asks to be drawn for the values of the controls, and takes the parts of the answer. Nothing typed is lost.
+ * This module runs inside a live page, which is a page with a form: a `data-inputs` element with controls and
+ * `data-part` elements. It requests a new page for the controls' values and copies the parts from the answer, without
+ * losing typed text.
  *
- * A slow form has its status in `data-inputs`. Its result is inert from the first keystroke until the answer to the last request.
- * A quick form shows each answer as it comes, and each part is busy until it has the answer to the last request.
+ * A slow form has a status text in `data-inputs`, and its result is inert from the first keystroke until the latest
+ * request is answered. A quick form shows every answer as it arrives, and each part is marked busy until it has the
+ * latest answer.
  */
 import { on } from '../../../server/src/protocol/page-events';
 import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
 import { Controls } from './controls';
 import { holdingStill, markBusy, replacePart, showStatus } from './parts';
 
-/** A slow form sends a text when the typing pauses for so long. */
+/** The debounce delay of a text field in a slow form. */
 const settleMs = 500;
 
 type Field = HTMLInputElement | HTMLSelectElement;
 
-/** Asks when a form comes into sight, after each change and Enter, and when the files have changed. */
+/** Sends a request when a form becomes visible, after each change or Enter, and when the files have changed. */
 export class LiveInputs {
   private readonly controls = new Controls((form) => this.ask(form, 0));
-  /** The fields that the reader has changed. */
+  /** The values of the fields that the user has changed, by name. */
   private readonly typed: Record<string, string> = {};
-  /** The form that was asked about last. Only one is in sight at a time. */
+  /** The form of the last request. Only one form is visible at a time. */
   private form: HTMLElement | undefined;
   private serial = 0;
-  /** The answers to earlier requests are of other files, or of another form. */
+  /** The lowest serial number whose answer is still accepted. Earlier requests were for other texts or another form. */
   private oldest = 0;
   private timer: number | undefined;
 
@@ -52,7 +54,10 @@ export class LiveInputs {
     this.renew(0);
   }
 
-  /** A swap of the report leaves a form alone that has had an answer. It is outdated until it gets the next. */
+  /**
+   * Handles an update of the report. A swap skips a form that has had an answer, so that form is outdated until its
+   * next one.
+   */
   private follow({ stale }: ReportUpdate): void {
     if (stale === undefined) this.renew(0);
     if (stale !== 'files') return;
@@ -97,12 +102,12 @@ export class LiveInputs {
       else this.show(update.html, isLast);
       this.controls.show(form);
     });
-    // The answer was to a value that the controls have dropped by now.
+    // Ask again if the answer was for a value that the controls have since dropped.
     if (count() < asked) this.ask(form, 0);
   }
 
   private show(html: string, isLast: boolean): void {
-    // Of a whole page only `main` is parsed: the security policy would report the style and the script around it.
+    // Parse only `main`, because the page's style and script would be reported as violations of the security policy.
     const template = document.createElement('template');
     template.innerHTML = /<main.*<\/main>/s.exec(html)?.[0] ?? html;
     for (const part of template.content.querySelectorAll('[data-part]')) replacePart(part, isLast);
@@ -116,7 +121,7 @@ function formInSight(): HTMLElement | undefined {
   return forms.find((form) => form.closest('.panel:not(.open), .cluster:not(.open)') === null);
 }
 
-/** A field that the reader has not changed follows the files. */
+/** Updates a field from the new page, unless the user has changed its value. */
 function updateField(fresh: Field, isChanged: boolean): void {
   const field = document.getElementById(fresh.id);
   if (!isField(field)) return;

@@ -1,15 +1,18 @@
-/** Runs inside a live page: puts the `data-part` elements of an answer in the place of those with the same ids. */
+/** This module runs inside a live page. It updates the page's `data-part` elements from an answer, matching them by id. */
 import { morphChildren } from '../swap/morph';
 
-/** What each part was last given. The same again would undo what a script has drawn into it. */
+/** The HTML last given to each part. Applying the same HTML again would undo what a script has drawn in the part. */
 const given = new WeakMap<Element, string>();
 
-/** A fresh part that is `inert` has no content: the one on show stays, marked as stale. `isLast`: no newer answer is to come. */
+/**
+ * Updates one part. If `fresh` is `inert`, the old content stays and is marked stale. `isLast` is true for the final
+ * answer.
+ */
 export function replacePart(fresh: Element, isLast: boolean): void {
   const part = document.getElementById(fresh.id);
   if (part === null) return;
   if (isLast) part.ariaBusy = null;
-  // Each picture starts the wait before the fading anew, so the bars do not flicker during a drag.
+  // Each answer restarts the delay before the part fades, so the bars do not flicker during a drag.
   else for (const animation of part.getAnimations()) animation.currentTime = 0;
   part.inert = fresh.hasAttribute('inert');
   const { innerHTML } = fresh;
@@ -18,19 +21,19 @@ export function replacePart(fresh: Element, isLast: boolean): void {
   const focused = part.contains(document.activeElement)
     ? document.activeElement?.closest('[id]')?.id
     : undefined;
-  // The element itself stays, so that a screen reader announces a status.
+  // Keep the element itself, so that a screen reader announces a changed status.
   morphChildren(part, fresh);
   if (focused !== undefined && !part.contains(document.activeElement))
     document.getElementById(focused)?.focus({ preventScroll: true });
 }
 
-/** Marks the figures that are still to come. A busy part fades after a moment. */
+/** Marks the parts whose figures are still pending. A busy part fades after a short delay. */
 export function markBusy(form: Element, isBusy: boolean): void {
   for (const part of form.querySelectorAll('[data-part=result], [data-part=status]'))
     part.ariaBusy = isBusy ? 'true' : null;
 }
 
-/** Shows a sentence in the place of an answer. The results on show are stale. */
+/** Shows a sentence instead of an answer, and marks the displayed results as stale. */
 export function showStatus(form: Element, text: string): void {
   for (const part of form.querySelectorAll<HTMLElement>('[data-part=result]')) part.inert = true;
   const status = form.querySelector('[data-part=status]');
@@ -39,12 +42,12 @@ export function showStatus(form: Element, text: string): void {
   status.replaceChildren(Object.assign(document.createElement('span'), { textContent: text }));
 }
 
-/** Makes a change and keeps the controls where they are on the screen, because the pointer may be on one. */
+/** Runs `change` and keeps the controls at their position on the screen, because the pointer may be on one of them. */
 export function holdingStill(form: Element, change: () => void): void {
   const controls = form.querySelector('[data-part=controls]');
   const above = controls?.previousElementSibling;
   const before = controls?.matches(':hover, :focus-within') ? controls.getBoundingClientRect() : undefined;
-  // At the top of the page, scrolling cannot make up for a part that shrinks.
+  // Keep the height of the part above, because scrolling cannot compensate for shrinking at the top of the page.
   if (above instanceof HTMLElement)
     above.style.minHeight = before ? `${above.getBoundingClientRect().height}px` : '';
   change();

@@ -3,7 +3,7 @@ import type { InputsMessage, PageUpdate } from '../messages';
 type Page = { readonly html: string };
 type PageProblem = { readonly problem: string };
 
-/** Has the language server draw the page. `onPartial` takes the pages that come before the last. */
+/** Requests a page from the language server. `onPartial` receives the incomplete pages that precede the final one. */
 export type DrawPage<Answer> = (
   message: InputsMessage,
   onPartial: (answer: Answer | PageProblem) => void,
@@ -12,7 +12,7 @@ export type DrawPage<Answer> = (
 
 /** Answers the requests of a live page, in VS Code and in the playground. */
 export class PageRequests<Answer extends Page> {
-  /** The whole answer to the last request, once it is there. */
+  /** The final answer to the last request, or undefined until it arrives. */
   current: Answer | undefined;
   private running = new AbortController();
 
@@ -21,7 +21,7 @@ export class PageRequests<Answer extends Page> {
     private readonly post: (update: PageUpdate) => void,
   ) {}
 
-  /** Cancels the request before. */
+  /** Cancels the previous request, and posts the answers to this request to the page. */
   async answer(message: InputsMessage): Promise<void> {
     const { serial } = message;
     this.cancel();
@@ -37,7 +37,7 @@ export class PageRequests<Answer extends Page> {
     show(answer);
   }
 
-  /** Ends the request that is under way, and forgets the last answer. */
+  /** Cancels the running request, and discards the last answer. */
   cancel(): void {
     this.running.abort();
     this.running = new AbortController();

@@ -1,7 +1,10 @@
 import type { WhatIfAnswer, WhatIfStage } from '../../../server/src/protocol/what-if';
 import type { InputsMessage, PageUpdate } from '../messages';
 
-/** A control rests when it has not moved for so long. The server cannot interrupt a slow stage at once, so a drag starts none. */
+/**
+ * The debounce delays of the slow stages. The server cannot interrupt such a stage promptly, so none starts during a
+ * drag.
+ */
 const restMs = { verdict: 120, safeCounts: 400 };
 
 type AskStage = (
@@ -14,7 +17,7 @@ type AskStage = (
 export class StagedRequests {
   private running = new AbortController();
   private stage: WhatIfStage | undefined;
-  /** The newest values that came while bars were drawn. */
+  /** The newest values that arrived while the bars were being computed. */
   private next: InputsMessage | undefined;
 
   constructor(
@@ -22,13 +25,16 @@ export class StagedRequests {
     private readonly post: (update: PageUpdate) => void,
   ) {}
 
-  /** Takes new values. Bars that are under way are finished first, or none would come until a drag ends. A later stage is cancelled. */
+  /**
+   * Handles new values. A running `bars` stage finishes first, so that bars appear during a drag. A later stage is
+   * cancelled.
+   */
   follow(message: InputsMessage): void {
     if (this.stage === 'bars') this.next = message;
     else void this.answer(message, this.stage === 'verdict');
   }
 
-  /** Ends the request that is under way, and forgets the values that wait. */
+  /** Cancels the running request, and discards the waiting values. */
   cancel(): void {
     this.running.abort();
     [this.running, this.stage, this.next] = [new AbortController(), undefined, undefined];
@@ -37,7 +43,7 @@ export class StagedRequests {
   private async answer(message: InputsMessage, isDrag: boolean): Promise<void> {
     this.cancel();
     const { signal } = this.running;
-    /** Returns whether the next stage is still wanted. */
+    /** Runs one stage, and returns true if the next stage should follow. */
     const show = async (stage: WhatIfStage | undefined, waitMs = 0): Promise<boolean> => {
       this.stage = stage;
       if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs));
@@ -51,7 +57,7 @@ export class StagedRequests {
       if (this.next !== undefined) void this.answer(this.next, true);
       return !signal.aborted && 'html' in answer;
     };
-    // The page has the bars of the files already.
+    // Without changed values, skip the early stages, because the page already has the bars of the files.
     if (Object.keys(message.inputs).length === 0) await show(undefined, isDrag ? restMs.verdict : 0);
     else if ((await show('bars')) && (await show('verdict', isDrag ? restMs.verdict : 0)))
       await show(undefined, restMs.safeCounts);

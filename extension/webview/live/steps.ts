@@ -1,16 +1,16 @@
-/** Where a control of *What if* stands among its steps. */
+/** This module computes the position of a *What if* control among its steps. */
 import type { Control, ControlStep } from '../../../server/src/protocol/what-if';
 
-/** The values that the reader has changed, by the names of their controls. */
+/** The values that the user has changed, by control name. */
 export type Chosen = Readonly<Record<string, ControlStep>>;
 
 export interface Standing {
-  /** Those of the files. An edit may have changed them, so the chosen one is added where they lack it. */
+  /** The control's steps, plus the chosen value if an edit of the files has removed it from them. */
   readonly steps: readonly ControlStep[];
   readonly at: number;
-  /** False while neither the files nor the reader give a value. `at` is then where to begin. */
+  /** False if neither the files nor the user give a value. `at` is then the starting step. */
   readonly isSet: boolean;
-  /** What stands before the arrow: the value of the files, without a unit that the chosen one repeats. */
+  /** The text before the arrow: the value in the files, without its unit if the chosen value has the same unit. */
   readonly before: string;
 }
 
@@ -30,7 +30,7 @@ export function standing({ name, steps, start, present, shown }: Control, chosen
   };
 }
 
-/** The choices after a control has moved to the step with that index. Back at the value of the files, it has none. */
+/** Returns the choices after a control has moved to step `at`. Moving back to the value in the files removes its choice. */
 export function choose(control: Control, chosen: Chosen, at: number): Chosen {
   const step = standing(control, chosen).steps[at];
   if (step === undefined) return chosen;
@@ -38,7 +38,7 @@ export function choose(control: Control, chosen: Chosen, at: number): Chosen {
   return isPresent(control, step) ? others : { ...others, [control.name]: step };
 }
 
-/** The files hold a value as text, so they may give it back a little rounded. */
+/** Returns true if a step is the value in the files. The texts are compared too, because the files store a rounded value. */
 export function isPresent({ present, presentText }: Control, { value, text }: ControlStep): boolean {
   return value === present || text === presentText;
 }

@@ -1,6 +1,9 @@
-/** Runs inside the page: makes an element equal to a newer one by the smallest changes, so that focus, scroll and hover stay. */
+/** This module runs inside the page. It updates an element with minimal DOM changes, to keep the focus, scroll and hover. */
 
-/** Elements that stay keep whether they are open, and what the reader has typed or chosen in them. One with `data-kept` stays whole. */
+/**
+ * Makes `old` match `fresh`. Reused elements keep their open state and user input. An element with `data-kept` is
+ * skipped.
+ */
 export function morph(old: Element, fresh: Element): void {
   if (old.hasAttribute('data-kept') || old.isEqualNode(fresh)) return;
   for (const name of old.getAttributeNames())
@@ -26,7 +29,7 @@ export function morphChildren(old: Element, fresh: Element): void {
   };
   for (const child of [...fresh.childNodes]) {
     const twin = twins.get(child);
-    // An element that is moved loses the focus, so the text before it goes instead.
+    // Moving an element would make it lose the focus, so remove the text nodes before it instead.
     while (twin !== undefined && at instanceof Text) at = drop(at);
     if (at !== null && (at === twin || (at instanceof Text && at.isEqualNode(child)))) at = at.nextSibling;
     else old.insertBefore(twin ?? child, at);
@@ -35,7 +38,10 @@ export function morphChildren(old: Element, fresh: Element): void {
   while (at !== null) at = drop(at);
 }
 
-/** A button is known by what it does, so that the focus never passes to one that does something else. */
+/**
+ * The attributes that identify an element. They include a button's action, so the focus never moves to a different
+ * action.
+ */
 const identities = [
   'id',
   'name',
@@ -47,7 +53,10 @@ const identities = [
   'data-cluster',
 ];
 
-/** Children of the same kind are counted. Scripts add classes at the end, so only the first one counts. */
+/**
+ * Returns the children by key, numbering those of the same kind. Only the first class counts, because scripts append
+ * classes.
+ */
 function childrenByKey(parent: Element): Map<string, Element> {
   const counts = new Map<string, number>();
   const children = new Map<string, Element>();
@@ -61,7 +70,10 @@ function childrenByKey(parent: Element): Map<string, Element> {
   return children;
 }
 
-/** The `main` of a whole page. Only that is parsed: the security policy would report the style and the script around it. */
+/**
+ * Parses only the `main` element of a page, because its style and script would be reported as security policy
+ * violations.
+ */
 export function mainOf(html: string): Element | null {
   const template = document.createElement('template');
   template.innerHTML = html.slice(html.indexOf('<main'), html.lastIndexOf('</main>'));

@@ -1,6 +1,9 @@
 import type { ReportPlace } from '../../../server/src/protocol/requests';
 
-/** Opens a tab at its top, or the bill: of the cluster with the simulation, else of the open one. */
+/**
+ * Opens a tab or the bill. *Failures* opens in the cluster with the simulation, and other tabs open in the current
+ * cluster.
+ */
 export function turnTo(place: ReportPlace): void {
   const tab = place === 'bill' ? 'overview' : place;
   const simulated = tab === 'failures' ? document.querySelector('.simulation')?.closest('.cluster') : null;

@@ -1,4 +1,4 @@
-/** Runs inside the page of the report: takes in what its host sends. */
+/** This module runs inside the report's page. It applies the updates that the host sends. */
 import type { LossVerdict } from '../../../server/src/protocol/loss-verdict';
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { connectClicks } from '../drawing/clicks';
@@ -7,10 +7,10 @@ import type { PageMessage, ReportUpdate } from '../messages';
 import { mainOf, morph } from './morph';
 import { turnTo } from './turn-to';
 
-/** Sends the clicks in the drawing, and shows each answer that knows of all of them. */
+/** Sends the clicks in the drawing to the host, and shows each answer that accounts for all clicks so far. */
 export function connectUpdates(uri: string, send: (message: PageMessage) => void): void {
   let clicks = 0;
-  /** The last click that has no answer yet. */
+  /** The element of the last click, until its answer arrives. */
   let clicked: HTMLElement | undefined;
   connectClicks((message, button) => {
     [clicks, clicked] = [clicks + 1, button];
@@ -23,7 +23,7 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
     const { html, tab, early } = data;
     if (early !== undefined && clicked?.checkVisibility()) showHeadline(early, clicked);
     if (html !== undefined) {
-      // The reader may have turned to another tab since the click.
+      // The user may have switched to another tab since the click.
       swap(html, tab === undefined && clicked?.checkVisibility() ? clicked : undefined);
       clicked = undefined;
     }
@@ -33,7 +33,7 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
   send({ type: 'ready', uri });
 }
 
-/** Puts a headline in the place of the one on show. The rest stays faded until the next page replaces all of it. */
+/** Replaces the displayed headline. The rest of the page stays faded until the full answer arrives. */
 function showHeadline({ status, mark, headline }: LossVerdict, clicked: HTMLElement): void {
   const verdict = clicked.closest('.panel')?.querySelector('.verdict');
   const [sign, words] = verdict?.children ?? [];
@@ -59,7 +59,7 @@ function swap(html: string, clicked: HTMLElement | undefined): void {
     main.querySelector<HTMLElement>('.cluster.open [aria-selected=true]')?.focus({ preventScroll: true });
 }
 
-/** Fades what is stale, and says why where no answer is under way. */
+/** Fades stale content, and shows the notice if there is one. */
 export function showStatus({ stale, notice }: Pick<ReportUpdate, 'stale' | 'notice'>): void {
   const main = document.querySelector('main');
   const bar = main?.querySelector('.notice');
@@ -68,12 +68,12 @@ export function showStatus({ stale, notice }: Pick<ReportUpdate, 'stale' | 'noti
   if (stale === undefined) delete main.dataset.stale;
   else main.dataset.stale = stale;
   const line = notice && noticeLine(notice);
-  // A screen reader repeats a line that is put in again.
+  // Skip an unchanged line, because a screen reader would announce it again.
   if (line === undefined) bar.replaceChildren();
   else if (!line.isEqualNode(bar.firstChild)) bar.replaceChildren(line);
 }
 
-/** With a place, it is a link to that line. */
+/** Returns the element for a notice. A notice with a position becomes a link to that line. */
 function noticeLine({ sentence, ...place }: NonNullable<ReportUpdate['notice']>): HTMLElement {
   const line = document.createElement('line' in place ? 'button' : 'span');
   Object.assign(line.dataset, place);
