@@ -17,7 +17,7 @@ tikv_servers:
 ${[1, 2, 3].map(store).join('\n')}
 `;
 
-/** The buttons and the chips of the report change the files. */
+/** Tests that the buttons and the chips of the report change the files. */
 export async function acts(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, 'pasted');

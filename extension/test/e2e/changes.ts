@@ -6,7 +6,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** From an edit that is not committed to a runbook with ticks. The folder must be trusted by now. */
+/** Tests the path from an uncommitted edit to a change plan with ticked steps. The folder must already be trusted. */
 export async function changes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const cwd = join(editor.workspace, 'prod');
@@ -57,7 +57,8 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
     const title = page.locator('.view-line', { hasText: /#\sChange\splan/ });
     await workbench.clickUntil(workbench.webview().getByRole('button', { name: 'Open as Markdown' }), title);
-    // The names and helpers fill the first screen, and the first key only takes the cursor to its end.
+    // The setup commands fill the first screen, and the first PageDown only moves the cursor to the end of that
+    // screen.
     await workbench.repeatUntil(async () => {
       await title.click();
       await page.keyboard.press('PageDown');

@@ -6,7 +6,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** A topology outside the workspace, whose closed plan and dumps another program writes. */
+/** Tests a topology outside the workspace, whose closed plan and dumps are written by another program. */
 export async function closedFiles(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, '../outside');

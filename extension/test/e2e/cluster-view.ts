@@ -4,7 +4,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** The side bar, in the workspace of the imported cluster: one of its three stores is down. */
+/** Tests the side bar, in the workspace of the imported cluster. One of that cluster's three stores is down. */
 export async function clusterView(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const row = (words: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText: words }).first();

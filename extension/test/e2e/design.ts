@@ -5,7 +5,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** What somebody does who has a workload and an empty folder. */
+/** Tests designing a cluster for a workload, starting from an empty folder. */
 export async function design(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const folder = join(editor.workspace, '../shop');
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');

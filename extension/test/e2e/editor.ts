@@ -14,7 +14,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What tools/ci/setup-editor.sh installed. */
+/** The folder into which tools/ci/setup-editor.sh installs the editor. */
 const cache =
   process.env.REGIONWISE_E2E_CACHE ??
   join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'regionwise-e2e');
@@ -22,8 +22,8 @@ const nodeFolder = join(cache, 'node-24/node_modules/.bin');
 const codeServer = join(cache, 'code-server-4.139.1/node_modules/.bin/code-server');
 
 /**
- * Quiet, and the same on every machine: nothing asks, nothing pops up. The folder is not trusted, since the
- * extension promises to work fully in one that is not.
+ * The settings that make VS Code behave the same on every machine, without prompts or popups. The folder stays
+ * untrusted, because the extension must work in an untrusted folder.
  */
 const settings = {
   'chat.disableAIFeatures': true,
@@ -41,7 +41,7 @@ const settings = {
   'testing.automaticallyOpenTestResults': 'neverOpen',
   'update.mode': 'none',
   'workbench.colorTheme': 'Default Light Modern',
-  // A webview that has just loaded takes the focus, which would close the list that a step is about to use.
+  // A newly loaded webview takes the focus, which would close the list that a step is about to use.
   'workbench.quickOpen.closeOnFocusLost': false,
   'workbench.reduceMotion': 'on',
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
@@ -49,20 +49,20 @@ const settings = {
   'workbench.tips.enabled': false,
 };
 
-/** The palette is slow to open, and the steps close their editors often. */
+/** A shortcut for closing all editors, because the steps do that often and the palette is slow to open. */
 const keybindings = [{ key: 'ctrl+alt+f9', command: 'workbench.action.closeAllEditors' }];
 
 /** A running VS Code with the extension installed, on a copy of the samples. */
 export interface Editor {
   readonly url: string;
-  /** The folder that is open in it: files in it may be changed. */
+  /** The open folder. Tests may change its files. */
   readonly workspace: string;
-  /** What the extension wrote to its output channel. */
+  /** Returns the text of the extension's output channel. */
   readonly log: () => string;
   readonly stop: () => Promise<void>;
 }
 
-/** Installs a .vsix into a fresh profile and serves VS Code with it on this machine alone. */
+/** Installs a .vsix into a fresh profile, and serves VS Code with it on the loopback address. */
 export async function startEditor(vsix: string, samples: string): Promise<Editor> {
   if (!existsSync(codeServer)) throw new Error(`${codeServer} is missing: run tools/ci/setup-editor.sh`);
   const home = mkdtempSync(join(tmpdir(), 'regionwise-e2e-'));
@@ -89,7 +89,7 @@ export async function startEditor(vsix: string, samples: string): Promise<Editor
   const port = await freePort();
   const flags = ['--auth', 'none', '--bind-addr', `127.0.0.1:${port}`];
   const quiet = ['--disable-telemetry', '--disable-update-check'];
-  // A process group of its own, so that its end takes its children along and nothing else.
+  // Start a separate process group, so that stopping it also stops its children and no other process.
   const child = spawn(codeServer, [...profile, ...flags, ...quiet, workspace], { env, detached: true });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
@@ -116,7 +116,7 @@ export async function startEditor(vsix: string, samples: string): Promise<Editor
   };
 }
 
-/** Every log below the folder that is ours, one after the other. */
+/** Returns the concatenated text of all Regionwise logs below the folder. */
 function readLogs(folder: string): string {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => /regionwise[^/]*\.log$/i.test(path))

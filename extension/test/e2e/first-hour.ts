@@ -5,12 +5,12 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** What somebody does who has just installed the extension and has no topology yet. */
+/** Tests the steps of a user who has just installed the extension and has no topology yet. */
 export async function firstHour(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const made = join(editor.workspace, 'topology.yaml');
 
   await tally.step('an empty topology.yaml invites to begin one', async () => {
-    // Quick open remembers what it has seen: both are there before it looks.
+    // Create both files first, because Quick Open caches the file list.
     writeFileSync(join(editor.workspace, 'tidb-topology.yaml'), '');
     writeFileSync(join(editor.workspace, 'dm-topology.yaml'), 'master_servers:\n  - host: 10.0.0.1\n');
     await workbench.closeAll();

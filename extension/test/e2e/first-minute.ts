@@ -4,7 +4,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import { assertSome, type Workbench } from './workbench';
 
-/** From a window without a folder to a sample that is fixed, sized and failed. */
+/** Tests the path from a window without a folder to a sample that is fixed, sized and simulated. */
 export async function firstMinute(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
 

@@ -5,7 +5,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** The report follows the active file and its text. */
+/** Tests that the report follows the active file and its text. */
 export async function following(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const report = workbench.webview();
   const current = (words: string | RegExp) =>

@@ -6,7 +6,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** What somebody does who has copied the output of `tiup cluster display`. */
+/** Tests importing the copied output of `tiup cluster display`. */
 export async function importClipboard(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, '../inherited');

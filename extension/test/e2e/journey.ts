@@ -7,11 +7,11 @@ import { firstHour } from './first-hour';
 import { assertSome, type Workbench } from './workbench';
 import { writing } from './writing';
 
-/** The sample with one slip: its host `h2s` is `h2` elsewhere. */
+/** The sample with one typo: it has the host `h2s` instead of `h2`. */
 const sample = 'slip-of-the-hand/topology.yaml';
 const slip = 'h2s';
 
-/** What a person does, in order; each step starts from the screen that the one before left. */
+/** Tests a typical session. Each step starts from the screen that the previous step left. */
 export async function journey(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, sample);
   const before = readFileSync(path, 'utf8');

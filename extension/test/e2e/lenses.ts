@@ -5,7 +5,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** The lenses of a cluster that needs more stores within a year. */
+/** Tests the lenses of a cluster that needs more stores within a year. */
 export async function lenses(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
 

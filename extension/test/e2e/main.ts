@@ -1,4 +1,4 @@
-/** The extension as packed, in a real VS Code: `npm run package && npm run test:editor [-- WALK…]`. */
+/** This script tests the packaged extension in a real VS Code: `npm run package && npm run test:editor [-- WALK…]`. */
 
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
@@ -49,7 +49,7 @@ async function main(): Promise<void> {
   if (chosen.length < names.length) throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
   mkdirSync(screenshots, { recursive: true });
   const editor = await startEditor('out/regionwise.vsix', 'samples');
-  // Whoever ends the tests early ends what they started, too.
+  // Stop the editor too if the tests are interrupted.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => void editor.stop().finally(() => process.exit(1)));
   }

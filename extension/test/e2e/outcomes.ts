@@ -6,7 +6,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** What a played failure leaves on the lines and in the report, while the text is edited, closed and opened again. */
+/** Tests the marks and the report of a simulated failure while the text is edited, closed and reopened. */
 export async function outcomes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const toast = (words: string | RegExp) => page.locator('.notification-toast', { hasText: words }).first();
@@ -130,7 +130,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   });
 }
 
-/** Waits until the first line in sight with a text carries an outcome with these words. */
+/** Waits until the outcome after the first visible line that contains `text` matches `words`. */
 export async function marked(workbench: Workbench, text: string, words: RegExp): Promise<void> {
   let found = '';
   for (let attempt = 0; attempt < 60; attempt += 1) {
@@ -141,7 +141,7 @@ export async function marked(workbench: Workbench, text: string, words: RegExp):
   assert.match(found, words, text);
 }
 
-/** What stands behind the first line in sight with a text: editors draw it with the style sheet. */
+/** Returns the decoration after the first visible line that contains `text`. VS Code draws it as CSS `::after` content. */
 function markOf({ page }: Workbench, text: string): Promise<string> {
   return page.evaluate((wanted) => {
     const lines = [...document.querySelectorAll('.editor-group-container .view-line')];

@@ -4,7 +4,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** The commands of the palette away from a topology. */
+/** Tests the palette's commands while no topology is the active editor. */
 export async function palette(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const heading = (name: string | RegExp) =>

@@ -9,7 +9,7 @@ import type { Workbench } from './workbench';
 /** A topology without a plan. */
 const topology = 'pd-majority/topology.yaml';
 
-/** What a person does who plans a cluster: fills in the form for its plan, and reads the answers above it and in the report. */
+/** Tests planning a cluster: filling in the plan's form, and reading the answers in the lenses and the report. */
 export async function planning(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, topology.replace('.yaml', '.plan.yaml'));
 

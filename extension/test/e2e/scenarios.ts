@@ -14,7 +14,10 @@ expect:
   - { rto: "< 1 s" }
 `;
 
-/** Scenarios from the lenses, the report and the Test Explorer. It trusts the folder, since VS Code runs tests only then. */
+/**
+ * Tests scenarios in the lenses, the report and the Test Explorer. It trusts the folder, which VS Code requires for
+ * tests.
+ */
 export async function scenarios(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const heading = (name: string) => workbench.webview().getByRole('heading', { name }).first().waitFor();

@@ -6,7 +6,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** From a slider in the report to a change plan, in a folder without git. */
+/** Tests the path from a slider in the report to a change plan, in a folder without git. */
 export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });

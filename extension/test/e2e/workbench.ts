@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 
-/** How long VS Code may take to show something; the first look at a webview is the slowest. */
+/** The longest time to wait for VS Code to show something. The first webview is the slowest. */
 const patienceMs = 45_000;
 
-/** How long to wait before the same thing is tried again. */
+/** The timeout of one attempt before it is retried. */
 const retryMs = 2000;
 
-/** The same for a gesture that the extension or the server has to answer. */
+/** The timeout of one attempt that needs an answer from the extension or the server. */
 const answerMs = 10_000;
 
-/** The hands of a person at VS Code: keys, clicks and what can be read on the screen. */
+/** Drives VS Code as a user does: with keys, clicks and what is visible on the screen. */
 export class Workbench {
-  /** What the browser refused to a page because of its security policy. */
+  /** The violations of a Content Security Policy that the browser has logged. */
   readonly policyViolations: string[] = [];
 
   constructor(
@@ -30,7 +30,7 @@ export class Workbench {
     await this.isLoaded();
   }
 
-  /** Reloads as VS Code does it itself, so that what is open is remembered. */
+  /** Reloads with VS Code's own command, so that the open editors are restored. */
   async reload(): Promise<void> {
     await Promise.all([this.page.waitForEvent('load'), this.runCommand('Developer: Reload Window')]);
     await this.isLoaded();
@@ -42,7 +42,7 @@ export class Workbench {
     await this.page.locator('.explorer-folders-view .monaco-list-row').first().waitFor();
   }
 
-  /** Opens a file by the end of its path, which must be the first match of the quick open. It may have just been written: tries again. */
+  /** Opens a file by the end of its path, which must be Quick Open's first match. Retries, as the file may be brand new. */
   async openFile(path: string): Promise<void> {
     const [name = path, folder = ''] = path.split('/').reverse();
     const rows = this.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name });
@@ -59,20 +59,20 @@ export class Workbench {
     await this.page.locator('.editor-group-container.active .view-lines').first().waitFor();
   }
 
-  /** Runs a command from the palette by its whole title. Its condition may come true a moment later: tries again. */
+  /** Runs a command from the palette by its full title. Retries, because the command may become enabled a moment later. */
   async runCommand(title: string): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first();
     await this.untilDone(`the palette does not offer: ${title}`, async () => {
       await this.typeInto('F1', `>${title}`);
       await row.waitFor({ timeout: retryMs });
-      // A click that is given up too soon may still arrive, in the list that the command opens.
+      // Use a long timeout, because an abandoned click may still land in the list that the command opens.
       await row.click({ timeout: answerMs });
     });
-    // Away from the tabs, where a pointer at rest brings up their paths.
+    // Move the pointer away from the tabs, whose tooltips would otherwise appear.
     await this.page.mouse.move(720, 899);
   }
 
-  /** Opens the report of the cluster at hand, and turns to one of its tabs. */
+  /** Opens the report of the current cluster, and switches to one of its tabs. */
   async showReport(tab: string): Promise<void> {
     await this.runCommand('Regionwise: Show Report');
     const named = (selected?: true) =>
@@ -80,7 +80,7 @@ export class Workbench {
     await this.clickUntil(named(), named(true));
   }
 
-  /** The titles in the palette that have the words. */
+  /** Returns the titles in the palette that contain `filter`. */
   async offeredCommands(filter: string): Promise<string[]> {
     await this.typeInto('F1', `>${filter}`);
     await this.page.locator('.quick-input-list .monaco-list-row', { hasText: filter }).first().waitFor();
@@ -89,7 +89,7 @@ export class Workbench {
     return offered.filter((title) => title.includes(filter));
   }
 
-  /** Picks an entry of the list that a command shows; `look` sees the list first. */
+  /** Picks an entry of the list that a command shows. `look` is called before the click. */
   async pick(words: string, look?: () => Promise<void>): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first();
     await row.waitFor();
@@ -97,7 +97,7 @@ export class Workbench {
     await row.click();
   }
 
-  /** Puts the cursor on a line and column, both from 1. */
+  /** Moves the cursor to a line and a column, both counted from 1. */
   async goTo(line: number, column: number): Promise<void> {
     await this.untilDone(`the cursor does not go to ${line}:${column}`, async () => {
       await this.focusEditor();
@@ -109,8 +109,8 @@ export class Workbench {
   }
 
   /**
-   * Opens the quick input with a key and fills it. A webview that has just loaded takes the focus along, and the
-   * input closes: then the key is pressed again.
+   * Opens the quick input with a key and fills it. Retries, because a newly loaded webview can take the focus and
+   * close it.
    */
   private async typeInto(key: string, text: string): Promise<void> {
     const input = this.page.locator('.quick-input-widget input[type=text]');
@@ -122,7 +122,7 @@ export class Workbench {
     });
   }
 
-  /** Tries something again and again until it succeeds; each attempt must give up soon. */
+  /** Repeats `attempt` until it succeeds or `patienceMs` has passed. Each attempt must have a short timeout. */
   private async untilDone(complaint: string, attempt: () => Promise<void>): Promise<void> {
     const untilMs = performance.now() + patienceMs;
     for (;;) {
@@ -134,12 +134,12 @@ export class Workbench {
     }
   }
 
-  /** A click is lost where a page or a lens is drawn anew at that moment: clicks again until `result` shows. */
+  /** Clicks until `result` is visible, because a click is lost if a page or a lens is redrawn at that moment. */
   async clickUntil(target: Locator, result: Locator): Promise<void> {
     await this.repeatUntil(() => target.click({ timeout: answerMs }), result);
   }
 
-  /** Keys are lost when a webview takes the focus: presses them in the editor again until `result` shows. */
+  /** Presses keys in the editor until `result` is visible, because keys are lost if a webview takes the focus. */
   private async pressUntil(keys: readonly string[], result: Locator): Promise<void> {
     await this.repeatUntil(async () => {
       await this.focusEditor();
@@ -147,12 +147,12 @@ export class Workbench {
     }, result);
   }
 
-  /** Makes a gesture until `result` shows. The log says when that took more than one attempt. */
+  /** Repeats a gesture until `result` is visible. Logs the number of attempts if there was more than one. */
   async repeatUntil(gesture: () => Promise<void>, result: Locator): Promise<void> {
     let attempts = 0;
     await this.untilDone(`${result} does not show`, async () => {
       attempts += 1;
-      // A late result may have replaced what the gesture aims at.
+      // A late result may already have replaced the gesture's target.
       if (attempts > 1 && (await result.isVisible())) return;
       await gesture();
       await result.waitFor({ timeout: answerMs });
@@ -160,7 +160,7 @@ export class Workbench {
     if (attempts > 1) console.log(`       ${attempts} attempts for ${result}`);
   }
 
-  /** Clicks a link in a page, and waits for the cursor on a line, from 1. */
+  /** Clicks a link in a page, and waits until the cursor is on `line`, counted from 1. */
   async followLink(link: Locator, line: number): Promise<void> {
     await this.clickUntil(
       link,
@@ -168,7 +168,7 @@ export class Workbench {
     );
   }
 
-  /** The lines of the problems view, once one of them has the words. */
+  /** Returns the rows of the Problems view, once one of them matches `words`. */
   async problems(words: string | RegExp): Promise<string[]> {
     await this.runCommand('Problems: Focus on Problems View');
     const rows = this.page.locator('.markers-panel .monaco-list-row');
@@ -176,20 +176,20 @@ export class Workbench {
     return rows.allInnerTexts();
   }
 
-  /** The texts of the lenses, once one of them has the words. */
+  /** Returns the texts of the lenses, once one of them matches `words`. */
   async lenses(words: string | RegExp): Promise<string[]> {
     const lenses = this.page.locator('.codelens-decoration');
     await lenses.filter({ hasText: words }).first().waitFor();
     return lenses.allInnerTexts();
   }
 
-  /** The hover at the cursor, once it has the words. */
+  /** Returns the text of the hover at the cursor, once it matches `words`. */
   async hover(words: string | RegExp): Promise<string> {
     const hover = await this.openHover(words);
     return (await hover.allInnerTexts()).join();
   }
 
-  /** Clicks a link in the hover at the cursor. The hover may be gone meanwhile, or its link out of sight: opens it again. */
+  /** Clicks a link in the hover at the cursor. Reopens the hover if it has closed or the link is not visible. */
   async followHover(link: string): Promise<void> {
     await this.untilDone(`the hover has no link ${link}`, async () => {
       const hover = await this.openHover(link);
@@ -203,7 +203,7 @@ export class Workbench {
     return hover;
   }
 
-  /** Applies the quick fix at the cursor whose title has the words. */
+  /** Applies the quick fix at the cursor whose title matches `words`. */
   async quickFix(words: string | RegExp): Promise<void> {
     const action = this.page.locator('.action-widget .monaco-list-row').filter({ hasText: words }).first();
     await this.pressUntil(['Control+.'], action);
@@ -227,7 +227,7 @@ export class Workbench {
     await this.pressUntil(['Escape', 'Control+Space'], this.suggestion(label));
   }
 
-  /** Takes a suggestion. */
+  /** Accepts the suggestion with the label. */
   async accept(label: string): Promise<void> {
     const row = this.suggestion(label);
     await row.click();
@@ -239,14 +239,14 @@ export class Workbench {
     return row.filter({ hasText: label }).first();
   }
 
-  /** Ends the filling in of a snippet's places. */
+  /** Leaves snippet mode. */
   async leaveSnippet(): Promise<void> {
     await this.focusEditor();
     await this.page.keyboard.press('Escape');
     await this.page.keyboard.press('Escape');
   }
 
-  /** What the language status says of the active editor. */
+  /** Returns the text of the language status for the active editor. */
   async languageStatus(): Promise<string> {
     const entries = this.page.locator('.hover-language-status');
     await this.repeatUntil(async () => {
@@ -256,7 +256,7 @@ export class Workbench {
     return (await entries.allInnerTexts()).join('\n');
   }
 
-  /** Waits until the active file has changes: a command that edits it does so some time after it was chosen. */
+  /** Waits until the active file has unsaved changes. A command makes its edit some time after it was chosen. */
   async edited(): Promise<void> {
     await this.page.locator('.editor-group-container.active .tab.active.dirty').waitFor();
   }
@@ -278,12 +278,12 @@ export class Workbench {
     });
   }
 
-  /** The page inside the webview that is in sight: two frames deep. */
+  /** Returns the page inside the visible webview, which is nested two frames deep. */
   webview(): FrameLocator {
     return this.page.frameLocator('iframe.webview.ready:visible').last().frameLocator('#active-frame');
   }
 
-  /** The tab with a title, whichever group it is in. */
+  /** Returns the tab with a title, in any editor group. */
   tab(title: string | RegExp): Locator {
     return this.page.locator('.tab', { hasText: title }).first();
   }
@@ -305,7 +305,7 @@ export class Workbench {
   }
 }
 
-/** Asserts that one of the texts matches, and shows them all where none does. */
+/** Asserts that one of the texts matches, and shows all of them if none does. */
 export function assertSome(texts: readonly string[], words: RegExp): void {
   assert.ok(
     texts.some((text) => words.test(text)),

@@ -5,7 +5,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Two stores on one machine, and one in the making. */
+/** A topology with two stores, to which the test adds a third. */
 const growing = `# regionwise: version=v8.5.0
 server_configs:
   pd:
@@ -21,20 +21,20 @@ tikv_servers:
       server.labels: { zone: z2, host: h2 }
 `;
 
-/** Three slips, each with one right answer. */
+/** The same topology with three typos, each of which has one correct fix. */
 const slips = growing
   .replace('pd_servers:', 'pd_server:')
   .replace('10.3.0.1\n', '10.3.0.1\n    client_prot: 2379\n')
   .replace('zone: z2', 'zoen: z2');
 
-/** What a person does while they write: they are offered what may stand there, and slips are mended at once. */
+/** Tests writing a topology: completion offers valid entries, and typos are fixed at once. */
 export async function writing(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, 'growing.yaml');
   const slipped = join(editor.workspace, 'slips.yaml');
   const lastLine = growing.split('\n').length;
 
   await tally.step('a dash offers whole stores, with ports that are free', async () => {
-    // Quick open remembers what it has seen: both are there before it looks.
+    // Create both files first, because Quick Open caches the file list.
     writeFileSync(path, growing);
     writeFileSync(slipped, slips);
     await workbench.closeAll();

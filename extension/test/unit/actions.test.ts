@@ -8,7 +8,7 @@ type Outcome = Awaited<ReturnType<ActionHost['apply']>>;
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
 const click = { type: 'act', action: { kind: 'order', digest: '' } } as const;
 
-/** A host whose edits end as `outcomes` say. */
+/** Returns a fake host whose edits have these outcomes, in order. */
 function hosted(outcomes: readonly Outcome[], rollout?: Rollout) {
   const log: string[] = [];
   const left = [...outcomes];

@@ -4,7 +4,7 @@ import { FormHost, type Inputs } from '../../webview/form/host';
 
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
 
-/** A form whose server appends each input that is a number to the plan, as ` name=value`. */
+/** Returns a form whose fake server appends each numeric input to the plan, as ` name=value`. */
 function hosted(kept: Inputs = {}) {
   const state = { plan: 'plan', saved: 'plan', kept, pages: 0, isClosed: false };
   let next = '';

@@ -7,10 +7,10 @@ import { type Answer, ReportHost } from '../../webview/host';
 
 const broken = { sentence: 'line 3', path: 'a', line: 2 };
 
-/** Ends the host's wait for a pause in the typing. */
+/** The callback of the host's pending debounce timer. */
 let waiting: (() => void) | undefined;
 
-/** What the server can answer to the request for a page that is called `html`. */
+/** The possible replies of the fake server to the request for a page named `html`. */
 const replies: Readonly<Record<string, (html: string) => Answer | null | Promise<never>>> = {
   page: (html) => ({ title: '', html }),
   broken: () => ({ title: '', html: 'half', broken }),
@@ -20,8 +20,8 @@ const replies: Readonly<Record<string, (html: string) => Answer | null | Promise
 };
 
 /**
- * Runs the steps on a report of the file `a`, whose page is on show. Returns what the page has come to, and the requests made.
- * A page is called after its file, the count of the edits before its request, and what is down.
+ * Runs the steps on a displayed report of the file `a`. Returns the final state of the page and the number of
+ * requests. A page's name consists of its file, the number of edits before its request, and the parts that are down.
  */
 async function run(steps: string): Promise<{ page: string; requests: number }> {
   const open: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];

@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert';
 import { existsSync, readFileSync } from 'node:fs';
 import { createContext, runInContext } from 'node:vm';
 
-/** Every class, function and value of an editor that is asked for while a bundle is loaded. */
+/** A stand-in for every class, function and value of the `vscode` module that a bundle uses while it loads. */
 const editor: unknown = new Proxy(class {}, {
   get: (target, name) => (name in target ? Reflect.get(target, name) : editor),
 });
 
-/** Runs a bundle where there is no `process` and no module but the editor's, as in a browser's worker. */
+/** Runs a bundle without `process` and without any module except `vscode`, as in a browser's worker. */
 function runInWorker(bundle: string, scope: object): Record<string, unknown> {
   assert.ok(existsSync(bundle), `${bundle} is missing: run \`npm run build\``);
   const module = { exports: {} };

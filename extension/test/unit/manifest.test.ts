@@ -5,7 +5,7 @@ import { commands, type Settings } from '../../../server/src/protocol/requests';
 const read = (path: string): string => readFileSync(path, 'utf8');
 const json = (path: string): Record<string, unknown> => JSON.parse(read(path));
 
-/** All sources of the extension: the two folders, one level of sub-folders. */
+/** The folders with the extension's sources. */
 const folders = [
   'extension/src',
   'extension/src/cluster-view',

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { moveMarks } from '../../src/marks';
 
-/** Two stores that are marked, and two lines that look alike. */
+/** A text with two marked stores and two identical lines. */
 const text = 'tikv:\n  - host: a\n    port: 1\n  - host: b\n    port: 1';
 const marks = [{ line: 1 }, { line: 3 }];
 

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
 /**
- * Ways to reach another machine. `net` is missing on purpose: it is how local pipes are opened in Node. A method
- * of ours may be called `fetch`; the global function may not be called.
+ * Matches the ways to reach another machine. `net` is omitted on purpose, because Node opens local pipes with it. A
+ * method may be named `fetch`, but the global function must not be called.
  */
 const ways =
   /(?<![.\w$]|async )fetch\s*\(|\b(?:globalThis|self|window)\.fetch\b|\bXMLHttpRequest\b|\bWebSocket\s*\(|\bEventSource\s*\(|\bsendBeacon\b|\bimportScripts\s*\(|(?:require\(|from\s+)["'](?:node:)?(?:https?|http2|tls|dgram|dns)["']/;

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import type { WhatIfAnswer } from '../../../server/src/protocol/what-if';
 import { StagedRequests } from '../../webview/live/stages';
 
-/** A server that answers when it is told to. `posted` names the requests whose answers reached the page. */
+/** Returns a fake server that answers on demand. `posted` names the requests whose answers reached the page. */
 function staged() {
   const waiting: { name: string; end: (answer: WhatIfAnswer) => void }[] = [];
   const posted: string[] = [];

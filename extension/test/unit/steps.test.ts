@@ -4,7 +4,7 @@ import { choose, standing } from '../../webview/live/steps';
 
 const step = (value: number) => ({ value, text: value < 1 ? `${value * 1000} GB` : `${value} TB` });
 
-/** A disk with the steps 500 GB, 1, 2 and 4 TB. */
+/** Returns a disk control with the steps 500 GB, 1 TB, 2 TB and 4 TB. */
 function disk(present: number | null, shown: string): Control {
   return { name: 'disk', steps: [0.5, 1, 2, 4].map(step), start: 2, present, presentText: shown, shown };
 }
