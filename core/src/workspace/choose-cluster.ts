@@ -18,18 +18,15 @@ const messages = {
   unknown: tr('There is no cluster “{name}”. Available: {names}.'),
 } as const;
 
-/** More names than this are no help. */
+/** The most cluster names that a message lists. */
 const namesMax = 20;
 
-/** The clusters that were asked about: whole ones, and not those read only as the base of another. */
+/** Returns the requested clusters that are complete. Omits clusters that were read only as the base of another. */
 export function wholeClusters(workspace: Workspace): readonly Cluster[] {
   return askedFor(workspace).filter(({ fragment }) => !fragment);
 }
 
-/**
- * The one cluster that a command is about, by name or by path; several without a name are an answer that lists
- * them.
- */
+/** Returns the cluster that a command is about, chosen by name or path. If several match, the problem lists them. */
 export function chooseCluster(workspace: Workspace, name: string | undefined): Result<Cluster> {
   const clusters = wholeClusters(workspace);
   const [part] = askedFor(workspace);
@@ -56,14 +53,14 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
   return problem === undefined ? { ok: true, result: first } : { ok: false, problem };
 }
 
-/** Where only a plan, rules or a part was given, those are asked about whose files were found beside it. */
+/** Returns the clusters of the given files or, if those are only a plan, rules or a part, the clusters found beside them. */
 function askedFor({ files, clusters }: Workspace): readonly Cluster[] {
   const companions = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
   const given = clusters.filter(({ path }) => !companions.has(path));
   return given.length > 0 ? given : clusters;
 }
 
-/** Names, with the path where a name alone does not tell. */
+/** Lists the clusters' names, with the path if a name is ambiguous. */
 function listed(clusters: readonly Cluster[]): string {
   const names = clusters.map(({ name, path }) => {
     const twin = clusters.filter((other) => other.name === name).length > 1;

@@ -1,4 +1,4 @@
-/** TiUP clusters that share machines. */
+/** Finds TiUP clusters that share machines. */
 
 import { append } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
@@ -6,7 +6,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { type EffectiveTopology, hostOf, idOf, machineOf } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
 
-/** A cluster with the machines and the instances that it has. */
+/** A cluster with the sets of its machines and instances. */
 export interface Known {
   readonly cluster: Cluster;
   readonly topology: EffectiveTopology;
@@ -24,21 +24,21 @@ export const knownOf = remembered((cluster: Cluster): Known => {
   };
 });
 
-/** The clusters before it that share a machine with it and are no other state of the same cluster. */
+/** Returns the clusters in `onMachine` that share a machine with `one` and are not another version of it. */
 export function neighbours(one: Known, onMachine: ReadonlyMap<string, readonly Known[]>): Set<Known> {
   const found = new Set([...one.machines].flatMap((machine) => onMachine.get(machine) ?? []));
   for (const other of found) if (isVariant(one, other)) found.delete(other);
   return found;
 }
 
-/** Two files of one cluster, before and after a change, share most of their instances. */
+/** Returns true for two versions of one cluster: they have the same name, or share at least half of the instances. */
 function isVariant(one: Known, other: Known): boolean {
   if (one.cluster.name === other.cluster.name) return true;
   const shared = [...one.ids].filter((id) => other.ids.has(id)).length;
   return shared * 2 >= Math.min(one.ids.size, other.ids.size);
 }
 
-/** For each cluster, the others that share a machine with it and can run beside it: no server of theirs wants its ports. */
+/** Returns, for each cluster, the other clusters that share a machine with it and do not need the same ports. */
 export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, readonly Cluster[]> {
   const whole = clusters.filter(
     ({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment,
@@ -51,7 +51,7 @@ export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, r
   return new Map(
     known.flatMap((one) => {
       const others: Known[] = [];
-      // Of several versions of a neighbour, only one runs.
+      // Of several versions of a neighbouring cluster, only one can run.
       for (const other of neighbours(one, onMachine))
         if (![one, ...others].some((kept) => clash(kept, other))) others.push(other);
       return others.length === 0 ? [] : [[one.cluster, others.map(({ cluster }) => cluster)]];

@@ -5,11 +5,11 @@ import { folderOf, resolvePath } from './paths';
 import { clusterFor } from './placement';
 import type { AnalysedFile, Workspace } from './workspace';
 
-/** The paths of all files of a cluster: those that describe it, its plan, its rules and policies, and its dumps. */
+/** Returns the paths of all files of a cluster: its topology files, plan, rules, policies and dumps. */
 export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspace): string[] {
   const own = [...filesOf(cluster), plans.get(cluster)?.path];
   const dumped = cluster.running?.state.place.block.path;
-  // Dumps that cannot be read belong to the topology beside them too.
+  // Unreadable dumps also belong to the topology beside them.
   const state = dumped === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumped);
   const belongs = ({ path, parsed, read, dump }: AnalysedFile) => {
     if (dump !== undefined) return folderOf(path) === state;

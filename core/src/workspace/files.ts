@@ -5,34 +5,34 @@ import type { LongText } from '../base/text/tree/long-text';
 import type { Directive, ParsedFile } from '../base/text/tree/node';
 import type { ImportedNode } from '../input/import/inventory';
 
-/** A file as the caller read it; the core does no I/O. */
+/** A file as the caller read it. The core does no I/O. */
 export interface InputFile {
-  /** As it is to appear in results: relative to where the user stands, with `/`. */
+  /** The path as results show it: relative to the user's working directory, with `/`. */
   readonly path: string;
   readonly text: string;
-  /** The text to its end, where `text` is only the beginning: for dumps of Regions, which may have gigabytes. */
+  /** The complete text, if `text` is only its beginning. Dumps of Regions need it, since they may have gigabytes. */
   readonly whole?: LongText;
-  /** Read only for what another file needs of it (a scale-out file's base): nothing is reported for it. */
+  /** Set if the file is read only because another file needs it, such as a scale-out file's base. It gets no findings. */
   readonly companion?: true;
-  /** Found in a folder, not named: it is never imported, and nothing is said if it is none of ours. */
+  /** Set if the file was found in a folder and not named. It is never imported, and is skipped silently if unrecognised. */
   readonly inFolder?: true;
-  /** A file of the folder of dumps that `--state` names. */
+  /** Set if the file is in the folder of dumps that `--state` names. */
   readonly state?: true;
-  /** Of pasted output beside a topology: the nodes that it lists. */
+  /** The nodes that the file lists, if it is pasted output beside a topology. */
   readonly nodes?: readonly ImportedNode[];
-  /** What the bytes were read as, where they are not in UTF-8. */
+  /** The encoding of the file, if it is not UTF-8. */
   readonly encoding?: string;
-  /** Of a plan or a dump that exists: why it could not be read, in a sentence with its path. `text` is empty then. */
+  /** Why an existing plan or dump could not be read, as a sentence with its path. `text` is then empty. */
   readonly unreadable?: Message;
-  /** The settings over this file, nearest first. */
+  /** The settings files that apply to this file, nearest first. */
   readonly governed?: readonly Governed[];
 }
 
-/** A file of settings that holds for another file. */
+/** A settings file that applies to another file. */
 export interface Governed {
-  /** The path of the settings, among the files of the run. */
+  /** The path of the settings file, among the files of the run. */
   readonly by: string;
-  /** The other file, seen from the folder of the settings. */
+  /** The path of the other file, relative to the folder of the settings file. */
   readonly within: string;
 }
 
@@ -51,7 +51,7 @@ export function baseDirective({ directives }: ParsedFile): Directive | undefined
   return directives.find(({ name }) => name === 'base');
 }
 
-/** Returns the finding on such a comment whose file is not there. The template names it as `{base}`. */
+/** Returns the finding for a `base=FILE` comment whose file is missing. The template receives the name as `{base}`. */
 export function baseNotFound(directive: Directive, template: Template): Finding {
   return newFinding('regionwise/base-not-found', 'warning', directive, template, {
     args: { base: directive.value },

@@ -1,4 +1,4 @@
-/** Clusters on Kubernetes that several documents make together. */
+/** Joins the Kubernetes documents that together describe one cluster. */
 
 import { groupBy } from '../base/collections/maps';
 import type { Cluster } from '../input/cluster/cluster';
@@ -6,7 +6,7 @@ import { withDomains } from '../input/formats/operator/domains';
 import { joinGroups } from '../input/formats/operator/groups/cluster';
 import { baseOf, joinParts } from '../input/formats/operator/join';
 
-/** `before`: the files that hold an earlier state, which is never a part of the present one. */
+/** Joins the clusters. `before` has the paths of files with an earlier state, which never join the present state. */
 export function joinKubernetes(clusters: readonly Cluster[], before: ReadonlySet<string>): Cluster[] {
   const onKubernetes = clusters.filter(({ kubernetes }) => kubernetes !== undefined);
   const present = onKubernetes.filter(({ path }) => !before.has(path));
@@ -17,7 +17,7 @@ export function joinKubernetes(clusters: readonly Cluster[], before: ReadonlySet
   ];
 }
 
-/** Groups of one cluster, from however many files. Files that describe the same group are alternatives: not joined. */
+/** Joins the groups of one Operator v2 cluster across files. Files with the same group are alternatives and stay apart. */
 function joinOperatorV2(clusters: readonly Cluster[]): Cluster[] {
   const byName = groupBy(
     clusters.filter(({ kind }) => kind === 'operator-v2'),

@@ -1,4 +1,4 @@
-/** Clusters that several documents make together. */
+/** Joins the documents that together describe one cluster. */
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
@@ -25,7 +25,7 @@ const noBase = tr(
   'The base “{base}” of this scale-out file was not found, or is not a complete topology. Rules that need the whole cluster are skipped. Correct the path, which is relative to this file.',
 );
 
-/** Puts scale-out files on their bases and parts of a TidbCluster together. What finds no base stays a fragment. */
+/** Joins scale-out files with their bases, and the parts of a TidbCluster. A part without a base stays a fragment. */
 export function joinClusters(files: readonly ReadFile[]): Joined {
   const findings: Finding[] = [];
   const clusters: Cluster[] = [];
@@ -44,7 +44,7 @@ export function joinClusters(files: readonly ReadFile[]): Joined {
   return { clusters: withPatches(joinKubernetes(clusters, basesOf(files))), findings };
 }
 
-/** The files that others say they change: their clusters are what was there before. */
+/** Returns the paths that other files name as their base. Those files describe an earlier state. */
 function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
   const paths = files.flatMap(({ parsed: { path, directives } }) =>
     directives.filter(({ name }) => name === 'base').map(({ value }) => resolvePath(path, value)),
@@ -52,7 +52,7 @@ function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
   return new Set(paths);
 }
 
-/** The file that a comment names, else the one whole topology in the same folder. One with PD outranks stores alone. */
+/** Returns the cluster that the directive names, or else the folder's only whole topology. One with PD is preferred. */
 function findBase(
   file: ReadFile,
   files: readonly ReadFile[],

@@ -1,4 +1,4 @@
-/** The files that a scenario's operations name: they add to its cluster, or replace it. */
+/** Handles the topology files that a scenario's operations name, which extend or replace its cluster. */
 
 import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
@@ -8,8 +8,8 @@ import { scenarioTargets } from './scenario-targets';
 import type { Workspace } from './workspace';
 
 /**
- * These clusters without those that are only a later state of another one among them: the target of a scenario's operation,
- * or a scale-out file that was read as a companion. A cluster that a scenario starts from stays.
+ * Returns the clusters without those that are only a later state of another: the target of a scenario's operation, or
+ * a scale-out file that was read as a companion. A cluster that a scenario starts from is always kept.
  */
 export function withoutLaterStates(clusters: readonly Cluster[], { files }: Workspace): readonly Cluster[] {
   if (clusters.length < 2) return clusters;
@@ -26,7 +26,7 @@ export function withoutLaterStates(clusters: readonly Cluster[], { files }: Work
   );
 }
 
-/** A cluster with the instances that a scenario adds to it, after its own. */
+/** Returns the cluster with the instances that a scenario adds, appended after its own. */
 export function withJoining(cluster: Cluster, { path, events }: Scenario, { clusters }: Workspace): Cluster {
   const ids = new Set(cluster.instances.map(({ id }) => id));
   const instances = [...cluster.instances];

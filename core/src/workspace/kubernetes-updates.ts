@@ -1,4 +1,4 @@
-/** Manifests against what they replace: the file that `# regionwise: base=FILE` names. */
+/** Compares Kubernetes manifests with the earlier version that `# regionwise: base=FILE` names. */
 
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
@@ -18,7 +18,7 @@ const messages = {
   before: tr('It was here.'),
 };
 
-/** What goes wrong in the step from the base, for each object that both files have. */
+/** Returns the findings on the update from the base, for each object that both files have. */
 export function kubernetesUpdates(files: readonly ReadFile[]): Finding[] {
   const findings: Finding[] = [];
   for (const { parsed, read } of files) {
@@ -54,7 +54,7 @@ function identityOf(root: MapNode): string {
   return [textAt(root, 'kind'), textAt(metadata, 'namespace'), textAt(metadata, 'name')].join('/');
 }
 
-/** What is gone stands in the base, whose own mistakes nobody asked for: it is told where it was taken from. */
+/** Moves a finding from the base file to the present object, because findings in the base are not shown. */
 function inPresent(finding: Finding, root: MapNode): Finding {
   const { at } = finding;
   const spec = find(root, 'spec')?.key ?? find(root, 'kind')?.key;

@@ -1,4 +1,4 @@
-/** The names that a cluster's files give, and every place that uses them: for editors to lead and to rename. */
+/** Finds the names in a cluster's files and all their uses, for navigation and renaming in editors. */
 
 import { doubleQuoted, stringText } from '../base/text/edit/render';
 import type { Place } from '../base/text/tree/node';
@@ -14,20 +14,20 @@ import type { Workspace } from './workspace';
 
 export type NameKind = 'host' | 'label-key' | 'label-value' | 'pd-member';
 
-/** One place where a name stands. */
+/** One occurrence of a name. */
 export interface NameUse {
   readonly kind: NameKind;
   readonly name: string;
-  /** The key of a label's value: `h1` of `host` is another name than `h1` of `rack`. */
+  /** For a label value, the label's key. `h1` of `host` and `h1` of `rack` are different names. */
   readonly of?: string;
   readonly at: Place;
-  /** Here the name is given, elsewhere it is used. */
+  /** True if this occurrence defines the name, and false if it only uses it. */
   readonly defines: boolean;
-  /** It must not get quotes of its own. */
+  /** Set if a rename must not add quotes around the name. */
   readonly bare?: true;
 }
 
-/** All uses in a cluster and its plan, each place once, those that define a name before the others. */
+/** Returns all occurrences of names in a cluster and its plan. If a place is found twice, the first occurrence is kept. */
 function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
   const uses = [
     ...planHosts(plan),
@@ -45,7 +45,7 @@ export function labelWordsOf({ placement, tiflashStatements = [] }: Cluster): La
   return [...(placement?.words ?? []), ...tiflashWords(tiflashStatements)];
 }
 
-/** The same with what extends the cluster: a scale-out file and its base are one cluster in the end. */
+/** Returns the occurrences of names in a cluster and in the scale-out files or base that belong to it. */
 export function namesAround(cluster: Cluster, { clusters, plans }: Workspace): NameUse[] {
   const own = namesOf(cluster, plans.get(cluster));
   const paths = new Set(own.map(({ at }) => at.block.path));
@@ -69,14 +69,14 @@ function eachPlaceOnce(uses: readonly NameUse[]): NameUse[] {
   });
 }
 
-/** PD compares keys of labels without case, and all else with it. */
+/** Returns true if two occurrences have the same name. As in PD, only label keys are compared without case. */
 export function sameName(one: NameUse, other: NameUse): boolean {
   if (one.kind !== other.kind || one.of?.toLowerCase() !== other.of?.toLowerCase()) return false;
   if (one.kind === 'label-key') return one.name.toLowerCase() === other.name.toLowerCase();
   return one.name === other.name;
 }
 
-/** What a rule or a policy says of labels, as a use of a name. */
+/** Converts a label in a rule or a policy to an occurrence of a name. */
 export function toUse({ text, ...word }: LabelWord): NameUse[] {
   return text === '' ? [] : [{ ...word, name: text, defines: false }];
 }
@@ -95,7 +95,7 @@ function levels({ replication }: Cluster): NameUse[] {
   return at === undefined || name === '' ? keys : [...keys, { kind: 'label-key', name, at, defines: false }];
 }
 
-/** Labels of Nodes that TiDB Operator 1 also gives to the stores. */
+/** Returns the Node labels that TiDB Operator 1 copies to the stores. */
 function storeLabels({ root }: Cluster): NameUse[] {
   const tikv = mapAt(asMap(root), 'spec', 'tikv');
   const items = itemsAt(tikv, 'storeLabels');
@@ -106,7 +106,7 @@ function storeLabels({ root }: Cluster): NameUse[] {
   });
 }
 
-/** `label-property` of PD, which keeps leaders off the stores with a label. */
+/** Yields the labels in PD's `label-property`, which keeps leaders off the stores with a label. */
 function* labelProperties(cluster: Cluster): Iterable<NameUse> {
   for (const { component, map } of configMapsOf(cluster)) {
     if (component !== 'pd') continue;
@@ -135,7 +135,7 @@ function* instanceNames({ instances }: Cluster): Iterable<NameUse> {
   }
 }
 
-/** What PD, DNS and YAML all take for such a name, without quoting inside quotes. */
+/** The names of each kind that PD, DNS and YAML all accept, and that need no escaping inside quotes. */
 const allowed: Readonly<Record<NameKind, RegExp>> = {
   host: /^[\w.:-]+$/,
   'label-key': /^\$?[A-Za-z0-9](?:[\w./-]*[A-Za-z0-9])?$/,
@@ -147,7 +147,7 @@ export function isNameFor(kind: NameKind, name: string): boolean {
   return allowed[kind].test(name);
 }
 
-/** Where in its place the name itself stands: without quotes, and without what a dotted key has before it. */
+/** Returns the place of the name itself, without quotes and without the prefix of a dotted key. */
 export function nameWithin({ name, at }: NameUse): Place | undefined {
   const raw = at.block.text.slice(at.from, at.to);
   const index = raw.lastIndexOf(name);
@@ -157,7 +157,7 @@ export function nameWithin({ name, at }: NameUse): Place | undefined {
   return isWhole ? { block: at.block, from: at.from + index, to: at.from + index + name.length } : undefined;
 }
 
-/** The text of a use's place under another name, in quotes where that needs them; nothing where it has none. */
+/** Returns the text of an occurrence with a new name, quoted if necessary. Undefined if the name is not found in it. */
 export function renamedText(use: NameUse, newName: string): string | undefined {
   const within = nameWithin(use);
   if (within === undefined) return undefined;
@@ -166,7 +166,7 @@ export function renamedText(use: NameUse, newName: string): string | undefined {
   const text = before + newName + after;
   if (use.bare) return text;
   if (/^["']/.test(before)) return text;
-  // A key of TOML, bare.
+  // The name is a bare TOML key.
   if (/^\s*=/.test(block.text.slice(to))) return /^[\w.-]+$/.test(text) ? text : doubleQuoted(text);
   return stringText(text);
 }

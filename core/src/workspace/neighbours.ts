@@ -1,4 +1,4 @@
-/** Which files belong to another one. The command line and the editor both ask here, and so read the same cluster. */
+/** Decides which files belong to a given file. The command line and the editor share it, and so read the same cluster. */
 
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
@@ -14,13 +14,13 @@ import { analyseFile } from './workspace';
 
 /** A file that belongs to another one by its name. */
 export interface Neighbour {
-  /** From the folder of the other file. */
+  /** The path, relative to the folder of the other file. */
   readonly name: string;
-  /** The other file names it: that it is not there is told. */
+  /** True if the other file names it explicitly, so that its absence is reported. */
   readonly named: boolean;
 }
 
-/** The dumps that are read beside a topology; that of the Regions only with `--state`, for its size. */
+/** The dumps that are read beside a topology. The dump of Regions is large, and is read only with `--state`. */
 const dumps = [
   'store',
   'config',
@@ -34,10 +34,10 @@ const dumps = [
   'grant-leader',
 ].map((name) => `state/${name}.json`);
 
-/** Of more files in one folder, the others are read only where the folder itself is asked about. */
+/** The most files in a folder that are searched for related files. A larger folder is read only if it is named itself. */
 export const neighboursMost = 100;
 
-/** What is longer was generated, and is not read beside another. */
+/** A longer file is assumed to be generated, and is not read as a related file. */
 const charactersMost = 1024 * 1024;
 
 const planName = /\.plan\.ya?ml$/i;
@@ -50,15 +50,17 @@ export function isScenarioName(path: string): boolean {
   return /\.scenario\.ya?ml$/i.test(path);
 }
 
-/** Whether a file has the output of pd-ctl, by its place beside a topology. */
+/** Returns true if the path is that of a pd-ctl dump in a `state` folder. */
 export function isDumpName(path: string): boolean {
   return dumps.some((name) => path === name || path.endsWith(`/${name}`));
 }
 
 /**
- * What belongs to a file by name: to a topology its plan, its scenarios and the dumps in the folder `state` beside it;
- * to what names a base with `# regionwise: base=FILE` that base; to a plan its topology and those dumps; to rules and
- * to policies their topology.
+ * Returns the files that belong to a file by name:
+ * - for a topology: its plan, its scenario, and the dumps in the folder `state` beside it;
+ * - for a file with `# regionwise: base=FILE`: that base and its plan;
+ * - for a plan: its topology and those dumps;
+ * - for rules and policies: their topology.
  */
 export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
   const own = path.slice(path.lastIndexOf('/') + 1);
@@ -73,7 +75,7 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
   return [...unnamed([planPath(own), `${stem}.scenario.yaml`]), ...(namesBase ? bases : unnamed(dumps))];
 }
 
-/** The topologies that a scenario names. What belongs to these belongs to the scenario too. */
+/** Returns the topologies that a scenario names. Their related files belong to the scenario too. */
 export function topologiesOf({ topology, events }: Scenario): readonly string[] {
   const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
   return [...new Set(named.flatMap((name) => name?.value ?? []).map(withSlashes))].filter(isLocalYaml);
@@ -85,7 +87,7 @@ function basesOf(directives: readonly Directive[]): string[] {
     .filter(isLocalYaml);
 }
 
-/** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
+/** Returns true for a YAML path on the same drive. An untrusted file must not make us read other files or remote shares. */
 export function isLocalYaml(name: string): boolean {
   return /^(?!\/\/)[^:]+\.ya?ml$/i.test(withSlashes(name));
 }
@@ -94,13 +96,13 @@ function isPlacementName(name: string): boolean {
   return /\.(?:json|sql)$/i.test(name);
 }
 
-/** Whether a file of the same folder may belong, by its name alone. */
+/** Returns true if a file in the same folder may be related, judging only by its name. */
 export function mayBelong(name: string): boolean {
   if (isPlacementName(name)) return true;
   return /\.ya?ml$/i.test(name) && !isScenarioName(name) && !isSettings(name);
 }
 
-/** Whether the text of such a file is worth reading: plans, topologies, scale-out files, manifests, rules and policies. */
+/** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules or policies. */
 export function isWorthReading(name: string, text: string): boolean {
   if (text.length > charactersMost) return false;
   if (isPlacementName(name)) return mayBeOurs(name, text);
@@ -108,9 +110,9 @@ export function isWorthReading(name: string, text: string): boolean {
 }
 
 /**
- * Of the other files of a folder, those that say something of the cluster that a file describes or is about: the
- * rest of its manifests, its TidbMonitor, the base of a scale-out file, rules and policies, the plans of these, and the scale-out
- * files that add machines of those plans.
+ * Returns the other files of the folder that concern the cluster of `own`: its other manifests, its TidbMonitor, the
+ * base of a scale-out file, rules and policies, their plans, and the scale-out files that add machines from those
+ * plans.
  */
 export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[]): readonly F[] {
   const beside = others.filter(({ parsed }) => sameFolder(parsed.path, own.parsed.path));
@@ -125,7 +127,7 @@ export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[
   );
 }
 
-/** The scale-out files with a machine that the plan of these files has, and their topology has not. */
+/** Returns the scale-out files that add a machine that is in the plans of `joined`, but not in their topologies. */
 function additionsFor<F extends ReadFile>(joined: readonly ReadFile[], beside: readonly F[]): readonly F[] {
   const additions = beside.filter(({ read }) => read.kind === 'tiup-scale-out');
   if (additions.length === 0) return [];
@@ -142,7 +144,7 @@ function hostsOf({ read }: ReadFile): string[] {
   return read.clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
 }
 
-/** The files that describe the same cluster, or the one that a file without a cluster is about. */
+/** Returns the files that describe the same cluster as `own` or, if it has none, the cluster that it refers to. */
 function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): readonly F[] {
   const { kind, clusters } = own.read;
   if (baseDirective(own.parsed) !== undefined) return [];
@@ -162,7 +164,7 @@ function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): r
   );
 }
 
-/** Those that name the file as their base; others are for the only cluster of a folder. */
+/** Returns the rule and policy files of a cluster: those that name it as their base, or have no base if it is alone. */
 function placementFor<F extends ReadFile>(
   own: ReadFile,
   beside: readonly F[],
@@ -179,7 +181,7 @@ function placementFor<F extends ReadFile>(
   });
 }
 
-/** Alone or with other files; what is to be added to a cluster does not count. */
+/** Returns true if a file describes all or part of a cluster. A scale-out file does not count. */
 function describesCluster({ read }: ReadFile): boolean {
   return read.clusters.length > 0 && read.kind !== 'tiup-scale-out';
 }
@@ -192,7 +194,7 @@ function planOf({ parsed }: ReadFile): string {
   return planPath(parsed.path).toLowerCase();
 }
 
-/** Of the files in the folder of `path`, those to read with it: in a large folder only itself and its plan. */
+/** Returns the files of a folder to read with `path`. In a large folder, those are only the file itself and its plan. */
 export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
   const fitting = folder.filter((file) => file.path === path || mayBelong(file.path));
   return fitting.filter(
@@ -201,8 +203,8 @@ export function toReadWith<F extends { readonly path: string }>(path: string, fo
 }
 
 /**
- * The names that join a file's Kubernetes clusters with those of other files: their own, and that of a TidbCluster whose
- * PD they share. Files with no name in common are unrelated.
+ * Returns the names that join a file's Kubernetes clusters with those of other files: their own, and that of a
+ * TidbCluster whose PD they share. Files with no name in common are unrelated.
  */
 function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
   return new Set(
@@ -215,7 +217,7 @@ function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
   );
 }
 
-/** Of the files of a folder, the one at `path` and those that belong to it. Empty where it is not among them. */
+/** Returns the file at `path` and the files of the folder that belong to it. Empty if the folder lacks that file. */
 export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
   const file = folder.find((one) => one.path === path);
   if (file === undefined) return [];

@@ -1,10 +1,10 @@
-/** TidbClusters of which one is laid over the other. */
+/** Detects TidbCluster manifests that are patches of another manifest. */
 
 import type { Cluster } from '../input/cluster/cluster';
 
 /**
- * A manifest that names no version, though a whole one of the same cluster does, is laid over that one: what it says of PD and
- * TiKV is no cluster by itself.
+ * Marks a manifest as a fragment if it has no version but a whole manifest of the same cluster does. Such a manifest
+ * is a patch, and its PD and TiKV sections are not a cluster by themselves.
  */
 export function withPatches(clusters: readonly Cluster[]): readonly Cluster[] {
   const isWhole = ({ kind, fragment }: Cluster) => kind === 'tidbcluster' && !fragment;
@@ -17,7 +17,7 @@ export function withPatches(clusters: readonly Cluster[]): readonly Cluster[] {
   });
 }
 
-/** One TidbCluster in two files; a patch often leaves the namespace out. */
+/** Returns true if two files describe the same TidbCluster. An empty namespace matches, since patches often omit it. */
 export function isSameObject(part: Cluster, other: Cluster): boolean {
   const [one, two] = [part, other].map(({ kubernetes }) => kubernetes?.namespace ?? '');
   return other.kind === part.kind && other.name === part.name && (one === two || one === '' || two === '');

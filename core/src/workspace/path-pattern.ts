@@ -1,11 +1,11 @@
 import type ignore from 'ignore';
 
-/** The bundler resolves this. Unlike an import, it runs the module only when settings have a path. */
+/** The bundler resolves this `require`. Unlike an import, it loads the module only when a setting has a path. */
 declare const require: (name: 'ignore') => typeof ignore;
 
-/** Whether a `.gitignore` pattern matches a file or a folder above it. `path` is relative to the settings, with `/`. */
+/** Returns true if a `.gitignore` pattern matches a file or a folder above it. `path` is relative to the settings file. */
 export function matchesPath(pattern: string, path: string): boolean {
-  // A pattern stands alone, so it has nothing to negate and is no comment.
+  // Each pattern is used alone, so a leading `!` or `#` is a literal character.
   const patterns = [pattern.replace(/^\.\//, '/'), releasedReading(pattern)].map((one) =>
     one.replace(/^[!#]/, '\\$&'),
   );
@@ -16,8 +16,8 @@ export function matchesPath(pattern: string, path: string): boolean {
 }
 
 /**
- * Stored settings rely on a wider reading than git's: brackets, backslashes and blanks stand for themselves, `./` is
- * dropped, and a final `/` or `/**` also matches a file.
+ * Returns the pattern as earlier releases read it, because stored settings rely on that: brackets, backslashes and
+ * blanks are literal, `./` is dropped, and a final `/` or `/**` also matches a file.
  */
 function releasedReading(pattern: string): string {
   const bare = pattern
@@ -28,7 +28,10 @@ function releasedReading(pattern: string): string {
   return bare.includes('/') ? `/${bare.replace(/(?:\/\*\*)+$/, '')}` : bare;
 }
 
-/** `ignore` lets `?` match one UTF-16 unit. This gives the longer characters of a text private-use stand-ins. */
+/**
+ * Returns a function that maps surrogate pairs to private-use characters, because `?` in `ignore` matches one UTF-16
+ * unit.
+ */
 function oneUnitPerCharacter(all: string): (text: string) => string {
   const long = /[\u{10000}-\u{10ffff}]/gu;
   return (text) => text.replace(long, (character) => String.fromCharCode(0xe000 + all.indexOf(character)));

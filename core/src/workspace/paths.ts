@@ -1,4 +1,4 @@
-/** Paths of a run, with `/`, as the callers give them. */
+/** Manipulates the paths of a run, which use `/` as the separator. */
 
 export function folderOf(path: string): string {
   const slash = path.lastIndexOf('/');
@@ -14,10 +14,10 @@ export function withSlashes(path: string): string {
   return path.replaceAll('\\', '/');
 }
 
-/** What `..` cannot leave: a share such as `//nas/ops/`, a drive such as `D:/`, or `/`. */
+/** Matches a root that `..` cannot leave: a share such as `//nas/ops/`, a drive such as `D:/`, or `/`. */
 const rootPattern = /^(?:\/\/[^/]+\/[^/]+\/|[a-z]:\/|\/)/i;
 
-/** Returns `written` as seen from the file `from`: `a/b.yaml` and `../c.yaml` give `c.yaml`. It may have backslashes. */
+/** Resolves `written`, which may have backslashes, from the file `from`: `a/b.yaml` and `../c.yaml` give `c.yaml`. */
 export function resolvePath(from: string, written: string): string {
   const relative = withSlashes(written);
   if (rootPattern.test(relative)) return relative;

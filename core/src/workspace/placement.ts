@@ -1,4 +1,4 @@
-/** Placement rules and policies, and the cluster that they are for. */
+/** Attaches placement rules and policies to the cluster that they apply to. */
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
@@ -22,7 +22,7 @@ export interface PlacedClusters {
   readonly findings: readonly Finding[];
 }
 
-/** Gives every cluster the rules, policies and TiFlash replicas that are for it. */
+/** Adds to every cluster its rules, policies and TiFlash replicas. */
 export function applyPlacement(clusters: readonly Cluster[], files: readonly ReadFile[]): PlacedClusters {
   const found = new Map<Cluster, Placement>();
   const tiflash = new Map<Cluster, readonly TiflashStatement[]>();
@@ -33,7 +33,7 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
     const base = baseDirective(parsed);
     const cluster = clusterFor(clusters, parsed.path, base?.value);
     const isRaw = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
-    // PD has taken what a dump holds.
+    // Skip the key check for a dump, whose rules PD has already accepted.
     if (rules !== undefined && rules.isDump !== true && !isRaw) findings.push(...bareKeyFindings(rules));
     if (cluster === undefined) {
       if (base !== undefined) findings.push(baseNotFound(base, noBase));
@@ -57,7 +57,7 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
   return { clusters: placed, findings };
 }
 
-/** The one that a comment names, else the only one of the folder, else, where the folder has none, of the run. */
+/** Returns the cluster that `base` names. Otherwise returns the folder's only cluster or, if it has none, the run's. */
 export function clusterFor(
   clusters: readonly Cluster[],
   path: string,

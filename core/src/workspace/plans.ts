@@ -1,4 +1,4 @@
-/** Plans and the clusters that they are for. */
+/** Attaches plans to the clusters that they describe. */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -54,7 +54,7 @@ const messages = {
 
 export { planPath };
 
-/** Gives every cluster what its plan says, and finds the hosts that a plan names in vain. The scenarios may add hosts. */
+/** Applies each plan to its cluster, and reports planned hosts that no topology has, counting those that scenarios add. */
 export function applyPlans(
   clusters: readonly Cluster[],
   plans: readonly PlanAtHand[],
@@ -65,7 +65,8 @@ export function applyPlans(
   const planned = clusters.map((cluster) => {
     const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
     if (plan === undefined) {
-      // A scale-out file has the machines of its base's plan. What that plan observed is of fewer stores.
+      // A scale-out file takes only the hardware from its base's plan, whose observations were made with fewer
+      // stores.
       const ofBase =
         cluster.kind === 'tiup-scale-out'
           ? byPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
@@ -87,7 +88,7 @@ export function applyPlans(
   return { clusters: planned, plans: found, findings };
 }
 
-/** What these clusters become by a scale-out file or in a scenario. Their plan gives the new machines their hardware. */
+/** Returns the later states of these clusters, from scale-out files and scenarios. The plan also covers their machines. */
 function laterStates(
   users: readonly Cluster[],
   all: readonly Cluster[],
@@ -100,10 +101,10 @@ function laterStates(
   ];
 }
 
-/** The cluster with the version, the hardware and the places of a plan. */
+/** Returns the cluster with the version, the hardware and the locations of a plan. */
 export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
   const instances = cluster.instances.map((instance) => {
-    // A Pod stands in the plan under its name.
+    // The plan lists a Pod under its name.
     const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
     const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
@@ -111,7 +112,7 @@ export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
   return withPlan(withSites({ ...cluster, instances }, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
 }
 
-/** Spells `objectives.survive` as the cluster spells that level. */
+/** Returns the plan with `objectives.survive` spelled as the cluster spells that level. */
 function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   const { survive } = plan.objectives;
   if (survive === undefined) return plan;
@@ -152,7 +153,7 @@ function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
   });
 }
 
-/** The plan's hardware in the model's words. */
+/** Converts the plan's hardware to the types of the cluster model. */
 function hardwareOf(plan: Plan): PlannedHardware {
   const { version, workload, objectives } = plan;
   const other = plan.hardware.get('default');
@@ -194,7 +195,7 @@ function speedOf({ iops, bandwidth }: Disk): DiskSpeed {
   return { ...(iops && { iops: middle(iops) }), ...(bandwidth && { bytesPerSecond: middle(bandwidth) }) };
 }
 
-/** Where the plan gives an interval, the model takes its middle; sizing takes the whole. */
+/** Returns the middle of a planned interval. The cluster model uses one value, while sizing uses the whole interval. */
 function middle<D extends DimensionName>(planned: Planned<D>): Sourced<number> {
   return { ...planned, value: planned.value.mid };
 }

@@ -1,17 +1,17 @@
-/** The clusters that the operations of scenarios name. */
+/** Finds the clusters that the operations of scenarios name. */
 
 import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { resolvePath } from './paths';
 
-/** A cluster, and one that an operation of a scenario on it names. */
+/** The cluster that a scenario starts from, and a cluster that one of its operations names. */
 export interface ScenarioTarget {
   readonly base: Cluster;
   readonly target: Cluster;
 }
 
-/** What `scaleOut` and `apply` of these scenarios name, as far as the files are among the clusters. */
+/** Returns the clusters that `scaleOut` and `apply` name in these scenarios, if their files are among `clusters`. */
 export function scenarioTargets(
   scenarios: readonly Scenario[],
   clusters: readonly Cluster[],

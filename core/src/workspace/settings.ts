@@ -1,4 +1,4 @@
-/** The settings of folders, and which findings they silence. */
+/** Applies the settings files of folders, and decides which findings they silence. */
 import { parseFile } from '../base/text/parse';
 import { isSettings, readSettings } from '../input/formats/settings/read';
 import type { Ignore, Settings } from '../input/formats/settings/settings';
@@ -6,10 +6,10 @@ import type { Governed, InputFile } from './files';
 import { matchesPath } from './path-pattern';
 import type { Silenced } from './suppress';
 
-/** A file of settings as it was read, by its path. */
+/** The parsed settings files, by path. */
 export type SettingsByPath = ReadonlyMap<string, Settings>;
 
-/** The settings among the files of a run, for what the caller does by them: its language, its exit code. */
+/** Returns the settings among the files of a run. The caller needs them for its language and its exit code. */
 export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
   return new Map(
     files
@@ -18,7 +18,7 @@ export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
   );
 }
 
-/** Whether the settings over a file silence a finding in it. `today`: `2027-06-30`; without it, nothing ends. */
+/** Returns a predicate for the findings that a file's settings silence. Without `today` (`2027-06-30`), none expire. */
 export function silencedBySettings(
   governed: readonly Governed[],
   settings: SettingsByPath,
@@ -33,7 +33,7 @@ export function silencedBySettings(
   return ({ code }) => entries.some((entry) => matchesCode(entry.code, code));
 }
 
-/** The first of the settings over a file, nearest first, that says a thing. */
+/** Returns a value from the nearest settings file that defines it. */
 export function settled<T>(
   governed: readonly Governed[],
   settings: SettingsByPath,
@@ -47,7 +47,7 @@ export function settled<T>(
   return undefined;
 }
 
-/** Days are written so that their order is the order of the text. */
+/** Returns true if an ignore entry has expired. The dates are in ISO format, so they compare as text. */
 export function hasEnded({ until }: Ignore, today: string | undefined): boolean {
   return until !== undefined && today !== undefined && until.date < today;
 }

@@ -1,4 +1,4 @@
-/** The dumps of a run, and the clusters that they are of. */
+/** Attaches the dumps of a run to the clusters that they describe. */
 
 import { groupBy } from '../base/collections/maps';
 import { newFinding } from '../base/findings/finding';
@@ -12,13 +12,13 @@ import { stateOf } from '../input/formats/pd/state';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
 
-/** Gives the clusters that the dumps are of what those say. The dumps of one folder are of one cluster. */
+/** Applies the dumps to their clusters. All dumps in one folder describe the same cluster. */
 export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): PlannedClusters {
   const folders = groupBy(dumps, ({ path }) => folderOf(path));
   return [...folders].reduce((before, [folder, theirs]) => applyOne(before, folder, theirs), planned);
 }
 
-/** Returns the whole clusters that have this folder as the folder `state` beside them. Its dumps are about no others. */
+/** Returns the whole clusters whose `state` folder is `folder`. Its dumps then apply to no other cluster. */
 export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cluster[] {
   return clusters.filter(({ path, fragment }) => !fragment && folder === resolvePath(path, 'state'));
 }
@@ -49,7 +49,7 @@ function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump
   return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };
 }
 
-/** Those that have the most of the stores; without stores, the only one. */
+/** Returns the clusters that match the most dumped stores. If no stores are dumped, returns the only cluster, if any. */
 function clustersOf(clusters: readonly Cluster[], { stores }: RunningState): readonly Cluster[] {
   if (stores === undefined) return clusters.length === 1 ? clusters : [];
   const matches = clusters.map((cluster) => matchStores(cluster, stores).storeOf.size);

@@ -1,4 +1,4 @@
-/** Milliseconds from any fixed moment; the core has no clock of its own. */
+/** Returns the milliseconds since an arbitrary fixed moment. The core has no clock of its own. */
 export type Clock = () => number;
 
 /** Sums up the time that is spent on each file. Without a clock every time is 0. */
@@ -7,7 +7,7 @@ export class Stopwatch {
 
   constructor(private readonly nowMs: Clock = () => 0) {}
 
-  /** Runs `work` and counts its time to the file at `path`. */
+  /** Runs `work` and adds its time to the file at `path`. */
   time<T>(path: string, work: () => T): T {
     const before = this.nowMs();
     const result = work();
@@ -15,7 +15,7 @@ export class Stopwatch {
     return result;
   }
 
-  /** Milliseconds by path. */
+  /** The milliseconds spent on each path. */
   get spent(): ReadonlyMap<string, number> {
     return this.sums;
   }

@@ -1,4 +1,4 @@
-/** Comments that silence findings: `# regionwise-disable-next-line CODE`, `# regionwise-disable-file CODE`. */
+/** Reads the comments that silence findings: `# regionwise-disable-next-line CODE` and `# regionwise-disable-file CODE`. */
 
 import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
@@ -6,7 +6,7 @@ import type { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 
-/** Whether a finding is silenced in its file. Without a code, the comment silences all. */
+/** Returns true if a finding is silenced in its file. A comment without a code silences all findings. */
 export type Silenced = (finding: Finding) => boolean;
 
 export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced {
@@ -27,7 +27,7 @@ export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced
   };
 }
 
-/** The first line below that is neither blank nor a comment, so that several comments can stand together. */
+/** Returns the next line that is neither blank nor a comment, so that several comments can apply to one line. */
 function nextLine(text: string, lines: LineIndex, line: number): number {
   for (let next = line + 1; next < lines.count; next++) {
     const from = lines.offset({ line: next, character: 0 });

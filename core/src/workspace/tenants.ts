@@ -1,4 +1,4 @@
-/** What clusters that run on the same machines take of them. */
+/** Computes the resources that other clusters ("tenants") use on shared machines. */
 
 import { groupBy } from '../base/collections/maps';
 import { sum } from '../base/collections/sum';
@@ -11,7 +11,7 @@ import { idleNeeds } from '../model/sizing/memory/process-needs';
 import { coexisting } from './coexisting';
 import { type PlannedClusters, plannedBy } from './plans';
 
-/** Gives each such cluster the cores and the memory that the others take. */
+/** Adds to each cluster with a plan the cores and the memory that other clusters use on its machines. */
 export function withTenants(planned: PlannedClusters): PlannedClusters {
   if (planned.plans.size === 0) return planned;
   const neighbours = coexisting(planned.clusters);
@@ -19,7 +19,7 @@ export function withTenants(planned: PlannedClusters): PlannedClusters {
   const clusters = planned.clusters.map((cluster) => {
     const [others, plan] = [neighbours.get(cluster), planned.plans.get(cluster)];
     if (others === undefined || plan === undefined) return cluster;
-    // The machines are the same, so this plan also gives the memory that a cluster without one sees.
+    // The machines are the same, so this plan also gives the hardware of a cluster that has no plan.
     const taken = others.flatMap((other) =>
       takenBy(planned.plans.has(other) ? other : plannedBy(other, plan), planned.plans.get(other)),
     );
@@ -44,7 +44,7 @@ function totalOf(all: readonly Tenants[]): Tenants {
   };
 }
 
-/** For each process. Its cores are an equal part of its component's. */
+/** Returns the resources of each process of a cluster. A component's busy cores are divided equally among its processes. */
 function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonly host: string })[] {
   if (exceededLimits(cluster).length > 0) return [];
   const { demand } = describeCluster(cluster, plan);

@@ -10,8 +10,8 @@ const noStores = tr(
 );
 
 /**
- * Says why a cluster cannot be modelled: its plan or a dump cannot be read, its stores were not seen, it is still a
- * template, or one of its counts is above a limit.
+ * Returns why a cluster cannot be modelled: its plan or a dump cannot be read, its stores were not seen, it is still
+ * a template, or one of its counts is above a limit.
  */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
   const unread = refusingFile(cluster, workspace);

@@ -1,4 +1,4 @@
-/** Templates that no engine has filled in yet: what cluster they will be, nobody can say. */
+/** Detects templates that have not been rendered, whose cluster therefore cannot be known. */
 
 import { type Message, message, tr } from '../base/messages/message';
 import type { YamlNode } from '../base/text/tree/node';
@@ -6,7 +6,7 @@ import { isGenerated } from '../base/text/yaml/templates';
 import type { Cluster } from '../input/cluster/cluster';
 import type { AnalysedFile, Workspace } from './workspace';
 
-/** Keys below which a value changes neither what the cluster survives nor what it needs. */
+/** The keys whose values affect neither what the cluster survives nor what it needs. */
 const harmless = new Set([
   'metadata',
   'user',
@@ -32,13 +32,13 @@ const messages = tr(
   '{path} is a template, and `{found}` has no value yet. Use the rendered file instead. You can pipe it in, as in `helm template . | regionwise survive -`.',
 );
 
-/** What a file is told to be a template with: how many places, and the first of them. */
+/** Returns the message arguments that show a file to be a template: the number of placeholders, and the first of them. */
 export function templateIn({ parsed, read }: AnalysedFile): Message['args'] | undefined {
   const problem = parsed.problems.find(({ code }) => code === 'yaml/template');
   return problem?.args ?? read.findings.find(({ code }) => code === 'yaml/template')?.message.args;
 }
 
-/** Why nothing can be said of a cluster: a template stands where its shape, its places or its settings do. */
+/** Returns a refusal if a placeholder hides the cluster's shape, locations or settings, or else undefined. */
 export function unfilled(cluster: Cluster, { files }: Workspace): Message | undefined {
   const file = files.find(({ path }) => path === cluster.path);
   const found = file === undefined ? undefined : templateIn(file);

@@ -1,6 +1,6 @@
 /**
- * The plans and dumps that exist but cannot be read. The refusal of a command, the condition `files` of a verdict and
- * the finding at the topology all come from this one list.
+ * Lists the plans and dumps that exist but cannot be read. The refusal of a command, the condition `files` of a
+ * verdict and the finding at the topology all come from this one list.
  */
 
 import { remembered } from '../base/collections/remembered';
@@ -20,7 +20,7 @@ export interface UnreadFile {
   readonly file: AnalysedFile;
   /** A sentence with the path of the file and the cause. */
   readonly reason: Message;
-  /** No answer is given at all. Otherwise the answer is made without the unread part, and gets no tick. */
+  /** True if no answer is given at all. Otherwise the answer is made without the unread part, and gets no tick. */
   readonly refuses: boolean;
   readonly code: Finding['code'];
   readonly severity: Finding['severity'];
@@ -45,7 +45,7 @@ export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): r
   });
 }
 
-/** Returns the file that keeps a cluster from every answer, because the other files may say the opposite without it. */
+/** Returns an unread file that blocks every answer on a cluster, because an answer without it could be the opposite. */
 export function refusingFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
   return unreadFiles(cluster, workspace).find(({ refuses }) => refuses);
 }
@@ -78,7 +78,7 @@ function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** A scale-out file also uses the plan of its base. */
+/** Returns the files whose plans apply to a cluster. A scale-out file also uses the plan of its base. */
 function plannedFiles(cluster: Cluster): string[] {
   return [...filesOf(cluster), cluster.root?.block.path ?? cluster.path];
 }
@@ -89,7 +89,7 @@ const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly Unread
     .sort((one, other) => Number(other.refuses) - Number(one.refuses)),
 );
 
-/** A plan that is empty, or has only comments, is valid: it states nothing yet. */
+/** Returns the plan as unread if it cannot be used. A plan that is empty, or has only comments, is valid. */
 function unreadPlan(file: AnalysedFile): UnreadFile[] {
   const { path, parsed, read, unreadable } = file;
   const plan = { file, code: 'plan/not-a-plan' };

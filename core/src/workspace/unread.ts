@@ -1,4 +1,4 @@
-/** What is said before an answer on a cluster whose files could not be read whole. */
+/** Builds the warnings that precede an answer on a cluster whose files could not be read completely. */
 
 import { firstSyntaxError } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
@@ -32,7 +32,7 @@ const messages = {
   refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };
 
-/** A file that looks like a topology and is too large, too deep or not even text. */
+/** Returns a message for a file that looks like a topology but is too large, too deeply nested or not text. */
 export function unread({ files }: Workspace): Message | undefined {
   for (const { path, parsed, read, companion } of files) {
     const [problem] = parsed.problems;
@@ -43,7 +43,7 @@ export function unread({ files }: Workspace): Message | undefined {
   return undefined;
 }
 
-/** What an answer on a cluster leaves out, since the text or the shape of the cluster's files has errors. */
+/** Returns messages about what an answer omits because the cluster's files have errors of syntax or structure. */
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   const { files, findings, clusters } = workspace;
   const paths = new Set([
@@ -71,7 +71,7 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
 function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
   const { path, parsed, read } = file;
   const lines = () => new LineIndex(parsed.text, parsed.whole);
-  // A manifest that an earlier release imported has no volumes, and silences that. Nothing of it is left unread.
+  // A manifest imported by an earlier release has no volumes and silences that finding. It is still read completely.
   const isExcused = (finding: Finding) =>
     finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
   const errors = [
@@ -81,7 +81,7 @@ function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
   ].filter(({ severity }) => severity === 'error');
   const [first] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
   if (first === undefined) return [];
-  // The other errors may only follow from one of syntax.
+  // Show the syntax error, because the other errors may only follow from it.
   const syntax = firstSyntaxError([file]);
   const count = errors.length;
   if (syntax !== undefined)

@@ -1,4 +1,4 @@
-/** The files of a run, each parsed and read, and the clusters that they make together. */
+/** Parses and reads the files of a run, and joins them into clusters. */
 
 import { groupBy } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
@@ -26,45 +26,45 @@ import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withTenants } from './tenants';
 
-/** A file by itself: what it holds and what is wrong with its text and shape. */
+/** The analysis of a single file: its contents, and the errors in its syntax and structure. */
 export interface AnalysedFile {
   readonly path: string;
   readonly parsed: ParsedFile;
   readonly read: ReadResult;
   readonly companion: boolean;
   readonly governed: readonly Governed[];
-  /** What the bytes were read as, where they are not in UTF-8. */
+  /** The encoding of the file, if it is not UTF-8. */
   readonly encoding: string | undefined;
   /** Why the caller could not read the file. Its text is empty then. */
   readonly unreadable?: Message | undefined;
-  /** Of a file of `--state` alone. */
+  /** The dump. Only files of `--state` have one. */
   readonly dump?: Dump;
 }
 
 export interface Workspace {
   readonly files: readonly AnalysedFile[];
-  /** What belongs together, joined: a scale-out file with its base, TidbClusters that share a PD. */
+  /** The clusters after joining, such as a scale-out file with its base, or TidbClusters that share a PD. */
   readonly clusters: readonly Cluster[];
   /** The plan of each cluster that has one beside it. */
   readonly plans: ReadonlyMap<Cluster, Plan>;
   readonly settings: SettingsByPath;
-  /** What is wrong with how the files refer to one another. */
+  /** The findings on how the files refer to one another. */
   readonly findings: readonly Finding[];
 }
 
-/** A version and a name that outrank the files, and a version that stands in where no file says one. */
+/** A version and a name that override the files, and a fallback version for files that state none. */
 export interface VersionOptions {
   /** `--cluster-version`. */
   readonly clusterVersion?: string;
   /** `--cluster-name`. */
   readonly clusterName?: string | undefined;
-  /** The workspace's setting. */
+  /** The fallback version, from the workspace's settings. */
   readonly defaultVersion?: string;
 }
 
 /**
- * Parses and reads one file. `previous`, the last result for the same path, makes it cheap: blocks whose
- * text did not change keep their nodes, and what was read from them.
+ * Parses and reads one file. Pass the last result for the same path as `previous` to reuse the nodes and the readings
+ * of unchanged blocks.
  */
 export function analyseFile(path: string, text: string, previous?: AnalysedFile): AnalysedFile {
   if (previous !== undefined && previous.dump === undefined && previous.parsed.text === text)
@@ -73,13 +73,13 @@ export function analyseFile(path: string, text: string, previous?: AnalysedFile)
   return { path, parsed, read: readParsed(parsed), companion: false, governed: [], encoding: undefined };
 }
 
-/** The rules of a dump; nothing where what stands there is none. */
+/** Returns the placement rules of a dump, or undefined if it does not contain rules. */
 function readRuleDump(path: string, root: YamlNode): ReadRules | undefined {
   const shape = detectRules(root);
   return shape === undefined ? undefined : readRules(path, root, shape);
 }
 
-/** A file of `--state`: text that no reader of topologies sees, since it may have gigabytes. */
+/** Reads a file of `--state`. It bypasses the readers of topologies, because it may have gigabytes. */
 function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile): AnalysedFile {
   if (previous?.dump !== undefined && previous.parsed.text === text && whole === undefined) return previous;
   const parts = { documents: [], problems: [], directives: [] };
@@ -174,7 +174,7 @@ function withVersion(cluster: Cluster, options: VersionOptions): Cluster {
   return cluster;
 }
 
-/** The cluster with the worst state that any of the files gives each of its nodes. Nodes that it lacks are passed over. */
+/** Returns the cluster with the worst state that any file reports for each of its nodes. Ignores unknown nodes. */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   const outputs = files.filter(({ nodes }) => nodes !== undefined);
   if (outputs.length === 0) return cluster;
