@@ -1,4 +1,4 @@
-/** What stores miss while they are away, and how they catch up. Source: tikv/tikv fsm/peer.rs, on_raft_gc_log_tick. */
+/** Tracks the writes that stores miss while down, and their catch-up. Source: tikv/tikv fsm/peer.rs, on_raft_gc_log_tick. */
 
 import { cached } from '../../base/collections/maps';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
@@ -6,28 +6,28 @@ import type { CatchUp } from '../../model/results/writes-result';
 import type { World } from '../pd/world';
 import type { Piece, Pieces } from './pieces';
 
-/** Bytes of one copy before compression. */
+/** The writes to one piece that a store has missed, in bytes of one copy before compression. */
 interface Missed {
   /** New data that the store does not have. */
   bytes: number;
-  /** What went through the log of each Region, and of the Region that it was split off. */
+  /** The bytes appended to the log of each Region, including those of the Region that it was split from. */
   logBytes: number;
-  /** Of the Region that it was split off meanwhile. If that log is cut, the split is gone with it. */
+  /** The record of the Region that this one was split from meanwhile. If that log is truncated, the split is lost too. */
   readonly parent?: Missed;
 }
 
-/** Bytes a second at which a returning store can take each. */
+/** The rates at which a returning store can catch up, in bytes per second. */
 export interface CatchUpRates {
-  /** Before compression. */
+  /** The rate from the Raft log, before compression. */
   readonly log: number;
-  /** As they are on a disk. */
+  /** The rate from snapshots, in bytes on disk. */
   readonly snapshots: number;
 }
 
 export class Absences {
-  /** By place. */
+  /** The catch-up of each store that has returned, by store index. */
   readonly caughtUp = new Map<number, CatchUp>();
-  /** How often a store has returned. */
+  /** The number of times that a store has returned. */
   returns = 0;
   private readonly missed = new Map<number, Map<Piece, Missed>>();
 
@@ -54,7 +54,7 @@ export class Absences {
     });
   }
 
-  /** The piece has taken writes at its rates for so long. */
+  /** Records that a piece has taken writes at its current rates for `seconds`. */
   note(piece: Piece, seconds: number): void {
     if (this.missed.size === 0) return;
     for (const { storeId } of this.world.regions[piece.id - 1]?.peers ?? []) {
@@ -66,26 +66,29 @@ export class Absences {
     }
   }
 
-  /** Bytes that are not on the disk of a store, although its Regions have them. */
+  /** Returns the bytes that a store's Regions have, but that are not on its disk. */
   missedBytes(storeIndex: number): number {
     return this.pieces.onDisk(
       this.stillOn(storeIndex).reduce((all, [piece, { bytes }]) => all + Math.min(bytes, piece.bytes), 0),
     );
   }
 
-  /** When a store has all that it missed; infinite while it is away. */
+  /** Returns the time at which a store has caught up. Infinite while the store is down. */
   behindUntilMs(storeIndex: number): number {
     return this.missed.has(storeIndex)
       ? Number.POSITIVE_INFINITY
       : (this.caughtUp.get(storeIndex)?.endsMs ?? 0);
   }
 
-  /** Notes which stores have gone, and lets those catch up that are back. Returns the latter by place. */
+  /**
+   * Records the stores that have gone down, and starts the catch-up of those that are back. Returns the latter's
+   * indexes.
+   */
   follow(ratesOf: (storeIndex: number) => CatchUpRates): number[] {
     const returned: number[] = [];
     for (const [storeIndex, isUp] of this.world.alive.entries()) {
       if ((isUp === 0) === this.missed.has(storeIndex)) continue;
-      // Regions that split off from now on have another history than those before.
+      // Regions that split off from now on have a different history, so they must not join the earlier pieces.
       for (const { pieces } of this.pieces.ranges) for (const piece of pieces) piece.behind = undefined;
       if (isUp === 0) this.missed.set(storeIndex, new Map());
       else {
@@ -98,7 +101,7 @@ export class Absences {
     return returned;
   }
 
-  /** Only a Region's own limits cut its log past an absent follower; time does not. Each row is taken to be one entry. */
+  /** Computes a store's catch-up. Only size limits, not time, truncate a log past a down follower. Each row is one entry. */
   private catchUp(storeIndex: number, rates: CatchUpRates): void {
     const { logGcBytesLimit, logGcCountLimit } = this.settings;
     let { byLog, bySnapshot } = this.caughtUp.get(storeIndex) ?? { byLog: 0, bySnapshot: 0 };
@@ -119,7 +122,7 @@ export class Absences {
     this.caughtUp.set(storeIndex, { byLog: Math.round(byLog), bySnapshot: Math.round(bySnapshot), endsMs });
   }
 
-  /** PD may have rebuilt a copy elsewhere meanwhile. */
+  /** Returns the missed pieces that still have a copy on the store. PD may have rebuilt others elsewhere. */
   private stillOn(storeIndex: number): [Piece, Missed][] {
     const { world } = this;
     return [...(this.missed.get(storeIndex) ?? [])].filter(([{ id }]) =>

@@ -1,16 +1,16 @@
 /**
- * The compaction backlog of one store, and the flow control that answers it. Source: tikv/tikv
+ * Models the compaction backlog of one store, and the flow control that reacts to it. Source: tikv/tikv
  * src/storage/txn/flow_controller/singleton_flow_controller.rs.
  */
 
 import { naturalLog } from '../../engines/placement/natural-log';
 import type { Costs } from './costs';
 
-/** A disk at one moment. Bytes a second. */
+/** The bandwidth and the write amplification of a disk at one moment. */
 export interface DiskTraffic {
-  /** What reads and snapshots leave of its bandwidth. */
+  /** The bytes per second that reads and snapshots leave for writes. */
   readonly capacity: number;
-  /** Traffic for each written byte: all of it, and the logs and flushes, which cannot wait. */
+  /** The disk traffic per written byte: in total (`work`), and for logs and flushes, which cannot wait (`promptWork`). */
   readonly work: number;
   readonly promptWork: number;
 }
@@ -25,8 +25,8 @@ export class Compaction {
   constructor(private readonly limits: Costs['backlog']) {}
 
   /**
-   * The share of `rate` bytes a second that the store accepts. A burst outruns the disk until the backlog has built up.
-   * Then the rate settles where compaction keeps up.
+   * Returns the share of `rate` bytes per second that the store accepts. A burst can exceed the disk until the
+   * backlog has built up. The rate then settles at what compaction can sustain.
    */
   admitted(rate: number, { capacity, work, promptWork }: DiskTraffic): number {
     if (rate * work <= capacity) return 1;
@@ -36,7 +36,7 @@ export class Compaction {
     return Math.min(capacity / (rate * promptWork), Math.max(1 - refused, capacity / (rate * work)));
   }
 
-  /** The store has written `rate` bytes a second for so long. */
+  /** Updates the backlog after the store has written `rate` bytes per second for `seconds`. */
   advance(rate: number, disk: DiskTraffic, seconds: number): void {
     this.backlogBytes = Math.min(
       this.limits.hardBytes,
@@ -44,7 +44,7 @@ export class Compaction {
     );
   }
 
-  /** Seconds until flow control lets noticeably less through at this rate. */
+  /** Returns the seconds until flow control admits noticeably less at this rate. */
   secondsToChange(rate: number, disk: DiskTraffic): number {
     const { softBytes, hardBytes } = this.limits;
     const growth = growthOf(rate, disk);

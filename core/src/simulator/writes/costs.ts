@@ -1,4 +1,4 @@
-/** What a written byte costs a store. The figures are those of `size`, so a plan that replaces a formula changes both. */
+/** Computes what a written byte costs a store. It uses the formulas of `size`, so a plan's overrides affect both. */
 
 import { cached } from '../../base/collections/maps';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -11,7 +11,7 @@ import { StoreFiles } from './store-files';
 
 const gib = 1024 ** 3;
 
-/** RocksDB's levels are worked out again when a store has grown by so much. */
+/** The growth factor of a store after which RocksDB's levels are recomputed. */
 const levelStep = 1.25;
 
 export class Costs {
@@ -20,9 +20,9 @@ export class Costs {
   readonly dataBytes: number;
   /** Bytes on a disk for each byte of a copy. */
   readonly diskPerByte: number;
-  /** False where the fill of the disks was measured or stated: it then includes the Raft log, the memtables and the placeholder file. */
+  /** False if the fill of the disks was measured or stated, and so includes the Raft log, memtables and placeholder file. */
   readonly countsLog: boolean;
-  /** TiKV's flow control: the bytes of pending compaction from which it refuses some writes, and all. */
+  /** The pending compaction bytes from which TiKV's flow control refuses some writes (soft), and all writes (hard). */
   readonly backlog: { readonly softBytes: number; readonly hardBytes: number };
   readonly files: StoreFiles;
   private readonly diskWorks = new Map<number, number>();
@@ -32,7 +32,8 @@ export class Costs {
     const { subject } = demand;
     this.sheet =
       subject.plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demand.sheet;
-    // Without an amount of data the formulas have no value; these are their middle figures with TiKV's defaults.
+    // Without an amount of data the formulas have no value. The fallback is their middle figures with TiKV's
+    // defaults.
     this.diskPerByte = this.figure('disk_per_byte') || 0.4 * 1.11;
     const onDisk = data.regions * data.copyBytes;
     const planned = this.figure('storage_provisioned') / subject.replicas;
@@ -53,12 +54,12 @@ export class Costs {
     this.backlog = { softBytes, hardBytes: Math.max(hardBytes, 1.01 * softBytes) };
   }
 
-  /** The middle value of a formula, in its unit; 0 where it has none. */
+  /** Returns the middle value of a formula in its unit, or 0 if it has no value. */
   figure(name: string): number {
     return this.sheet.value(name)?.mid ?? 0;
   }
 
-  /** Bytes of disk traffic for each byte that a store takes. A store with more data has more levels to compact. */
+  /** Returns the disk traffic for each byte written to a store. A store with more data has more levels to compact. */
   diskWork(usedBytes: number): number {
     const { subject } = this.cluster.demand;
     const data = this.figure('data');
@@ -72,18 +73,18 @@ export class Costs {
     });
   }
 
-  /** The Raft log that so many peers keep, as the formula `raft_log` has it. Bytes. */
+  /** Returns the bytes of Raft log that `peers` peers keep, as in the formula `raft_log`. */
   raftLogBytes(peers: number): number {
     const each = this.cluster.raftstore.logGcBytesLimit;
     return this.countsLog ? Math.min(peers * each, this.figure('raft_engine_purge_threshold')) : 0;
   }
 
-  /** Seconds of CPU that a row or an index entry takes on all its stores together. */
+  /** The CPU seconds that a row or an index entry takes on all its stores together. */
   get keySeconds(): number {
     return (this.figure('tikv_key_cost') * this.figure('tikv_cpu_error')) / 1e6;
   }
 
-  /** Bytes a second that one Region takes in entries of this size. */
+  /** Returns the most bytes per second that one Region can accept in entries of this size. */
   regionCeiling(entryBytes: number): number {
     return regionCeiling(this.sheet, entryBytes);
   }

@@ -1,4 +1,4 @@
-/** Gives the simulated Regions of a layout to the tables. */
+/** Assigns the simulated Regions of a layout to the tables, as "pieces" of their key ranges. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -9,8 +9,9 @@ import { everywhere } from './parts';
 import type { Content, Pieces, Range } from './pieces';
 
 /**
- * Every Region that takes rising keys is simulated by itself, on stores that chance picks. The rest of a table is dealt
- * evenly over the leaders' stores, so that a small sample does not make a store look busy.
+ * Assigns the Regions. Each Region that receives rising keys (a "tail") is simulated individually, on random stores.
+ * The rest of a table is spread evenly over the leaders' stores, so that a small sample does not make a store look
+ * busy.
  */
 export function dealRegions(world: World, layout: Layout, pieces: Pieces, random: RandomStream): void {
   const byClass = groupBy(layout.regions, ({ id }) => layout.classes[id - 1] ?? 0);
@@ -22,7 +23,7 @@ export function dealRegions(world: World, layout: Layout, pieces: Pieces, random
     const anywhere = () => world.splitOff(all[random.below(all.length)] ?? 1);
     const bytes = sum(ranges.map(({ part }) => part.bytes));
     const plans = ranges.map((range) => planOf(range, all.length / (bytes || 1)));
-    // Each piece has its turn at the same share of the way, whatever its table.
+    // Interleave the pieces of all tables, so that each table is spread evenly over the list of Regions.
     const turns = plans
       .flatMap(({ range, rest, count }) =>
         Array.from({ length: count }, (_, at) => ({ range, rest, turn: (at + 0.5) / count })),
@@ -40,7 +41,7 @@ export function dealRegions(world: World, layout: Layout, pieces: Pieces, random
   }
 }
 
-/** A table with fewer Regions than shards has several shards in each. */
+/** Plans the tails and the other pieces of a range. A table with fewer Regions than shards has several shards in each. */
 function planOf(range: Range, piecesPerByte: number) {
   const { bytes, regions, tails: shards } = range.part;
   const isRandom = shards === everywhere;

@@ -1,4 +1,4 @@
-/** The disk of one store under writes: its Raft log, its memtables, its reserve, and its bandwidth. */
+/** Models the disk of one store under writes: its Raft log, its memtables, its reserve, and its bandwidth. */
 
 import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
@@ -8,10 +8,10 @@ import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';
 import type { Costs } from './costs';
 
-/** A full store counts as writing again with this share of its disk free beyond the reserve, so that it does not flap. */
+/** The share of its disk that a full store must have free beyond the reserve to write again. It prevents flapping. */
 const roomToResume = 0.005;
 
-/** A fifth of the reserve is a file. Source: tikv/tikv components/server/src/common.rs. */
+/** The share of the reserve that is a placeholder file. Source: tikv/tikv components/server/src/common.rs. */
 const placeholderShare = 0.2;
 
 /** Half the cores that TiDB's documentation asks of a test machine. */
@@ -20,27 +20,30 @@ const fewCores = 4;
 export class Disk {
   readonly compaction: Compaction;
   readonly isTikv: boolean;
-  /** It has reached `storage.reserve-space`; and when it first did. */
+  /** Whether the disk has reached `storage.reserve-space`, and when it first refused writes. */
   isFull = false;
   refusesAtMs: number | undefined;
   /** Bytes that snapshots have read and written since the last step. */
   snapshotBytes = 0;
-  /** The same for each second of the step before. */
+  /** The snapshot bytes per second during the previous step. */
   snapshotRate = 0;
   /** Bytes of inserts and updates that the store has taken, before compression. */
   writtenBytes = 0;
-  /** No file gives its cores or its bandwidth, and the writes were too many for a small machine with an ordinary SSD. */
+  /**
+   * True if no file gives the cores or the bandwidth, and the writes would overload a small machine with an ordinary
+   * SSD.
+   */
   mayBeTooSlow = false;
-  /** Its part of the machine's; infinite where no file tells. */
+  /** The store's share of the machine's cores. Infinite if no file states them. */
   readonly cores: number;
-  /** The stores on its machine, itself included. */
+  /** The number of stores on the machine, including this one. */
   readonly neighbours: number;
   traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, work: 1, promptWork: 1 };
-  /** Bytes a second; infinite where no file tells. */
+  /** The bandwidth in bytes per second. Infinite if no file states it. */
   private readonly bandwidth: number;
-  /** Undefined where the fill is not known. */
+  /** The reserved space. Undefined if the fill of the disk is not known. */
   private readonly reserveBytes: number | undefined;
-  /** Bytes of its Regions that the store had no room for: it lags behind the others. */
+  /** The bytes of its Regions that the store had no room for, by which it lags behind the other stores. */
   private refusedBytes = 0;
   private readonly atStart: { readonly bytes: number; readonly logBytes: number };
   private wantedBytes = Number.POSITIVE_INFINITY;
@@ -73,14 +76,14 @@ export class Disk {
     this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (full?.reserveBytes ?? 0) : undefined;
   }
 
-  /** Bytes that the store can still take; infinite where that is not known. */
+  /** The bytes that the store can still take. Infinite if that is not known. */
   get roomBytes(): number {
     return this.reserveBytes === undefined
       ? Number.POSITIVE_INFINITY
       : this.world.freeBytes(this.place) - this.reserveBytes;
   }
 
-  /** The share of the disk that is in use, by this store and by all else. */
+  /** The share of the disk that is in use, by this store and by everything else. */
   get fill(): number {
     const { world, place } = this;
     return this.reserveBytes === undefined
@@ -88,7 +91,7 @@ export class Disk {
       : 1 - world.freeBytes(place) / world.capacityOf(place);
   }
 
-  /** The Raft log and the memtables after so many bytes of writes. Empty Regions keep no log, so none is larger than its data. */
+  /** Returns the size of the Raft log and memtables after `writtenBytes`. The kept log never exceeds the data. */
   private overheadBytes(writtenBytes: number): number {
     const { world, place, costs, atStart } = this;
     if (!this.isTikv || !costs.countsLog) return 0;
@@ -100,18 +103,18 @@ export class Disk {
   }
 
   /**
-   * Seconds for which `roomBytes` last at least, or until `leastBytes` are taken if that is later. The store writes `rate`
-   * bytes a second, and its copies grow by `growth` on the disk.
+   * Returns a lower bound of the seconds until `roomBytes`, but at least `leastBytes`, are used. The store writes
+   * `rate` bytes per second, and its copies grow by `growth` bytes per second on disk.
    */
   secondsToFill(roomBytes: number, leastBytes: number, rate: number, growth: number): number {
     const toCome = this.overheadBytes(Number.POSITIVE_INFINITY) - this.overheadBytes(this.writtenBytes);
     if (toCome === 0) return Math.max(roomBytes, leastBytes) / growth;
-    // A byte goes to the log and to a memtable, and may open the next file.
+    // In the worst case each byte goes to both the log and a memtable, and a new log file is opened.
     const soonest = Math.max(roomBytes - this.costs.files.fileBytes, leastBytes) / (growth + 2 * rate);
     return roomBytes > toCome ? Math.max(soonest, (roomBytes - toCome) / growth) : soonest;
   }
 
-  /** Counts what is on the disk besides the copies. `missedBytes`: of these, what the store has missed while away. */
+  /** Updates what is on the disk besides the copies. `missedBytes` is the data that the store missed while it was down. */
   measure(missedBytes: number): void {
     const { world, place, costs, reserveBytes = 0 } = this;
     const files =
@@ -121,7 +124,7 @@ export class Disk {
     world.extraBytes[place] = files - missedBytes;
     const wanted = world.momentOf(place).usedBytes;
     const room = this.roomBytes;
-    // What was there stays, also where something else has filled the disk.
+    // Only new bytes can be refused. Existing data stays, even if something else has filled the disk.
     this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wanted - this.wantedBytes));
     this.wantedBytes = wanted;
     world.extraBytes[place] = files - missedBytes - this.refusedBytes;
@@ -129,7 +132,7 @@ export class Disk {
       world.peersOn(place) > 0 && room <= (this.isFull ? roomToResume * world.capacityOf(place) : 0);
   }
 
-  /** `slowness`: how many times slower it is than usual. `reads`: bytes a second. */
+  /** Updates `traffic`. `slowness` is the factor by which the disk is slowed, and `reads` is in bytes per second. */
   load(slowness: number, reads: number): void {
     const { costs, world, place } = this;
     const bandwidth = this.bandwidth / slowness;
@@ -142,7 +145,7 @@ export class Disk {
     };
   }
 
-  /** The store writes `rate` bytes a second, which takes so many cores. */
+  /** Updates `mayBeTooSlow` for a load of `rate` bytes per second that needs `cores`. */
   carry(rate: number, cores: number): void {
     const lacksCores = !Number.isFinite(this.cores) && cores > fewCores;
     const lacksBandwidth =
@@ -150,13 +153,13 @@ export class Disk {
     this.mayBeTooSlow ||= this.isTikv && (lacksCores || lacksBandwidth);
   }
 
-  /** Bytes a second that snapshots get beside these writes: what is left, and half of the disk where both want more. */
+  /** Returns the bytes per second that are left for snapshots beside these writes, but at least half of the bandwidth. */
   spareBeside(rate: number): number {
     return Math.max(this.bandwidth / 2, this.bandwidth - rate * this.traffic.work);
   }
 }
 
-/** Stores on one machine, or on one NUMA node, share its cores equally. */
+/** Returns a store's cores. Stores on one machine, or on one NUMA node, share its cores equally. */
 function coresOf({ hardware, stores }: Description, node: Node): number | undefined {
   const neighbours = stores.filter((other) => other.node.machineName === node.machineName);
   const parts = (hardware.get(node.id)?.cores ?? []).map(({ key, cores }) => {

@@ -1,6 +1,6 @@
 /**
- * How much of the offered writes the cluster accepts now. Each limit slows the streams that meet it as a whole, as it
- * slows clients that wait for their answers.
+ * Computes how much of the offered writes the cluster accepts now. A limit slows every stream that meets it as a
+ * whole, because clients wait for their responses.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -13,24 +13,24 @@ import type { Piece, Range } from './pieces';
 import { type Obstacles, type Spread, spreadOf } from './spread';
 import type { Reads, Stream } from './streams';
 
-/** The result calls the CPU of both TiDB and TiKV `cpu`. */
+/** The limit that refused writes. The result reports the CPU of both TiDB and TiKV as `cpu`. */
 export type Cause = WriteLimit | 'tidb-cpu';
 
-/** All in bytes a second, one copy before compression. */
+/** The current write rates, in bytes per second of one copy before compression. */
 export interface Flows {
   readonly offered: number;
   readonly accepted: number;
   readonly refused: ReadonlyMap<Cause, number>;
-  /** By place: what a store leads, and what it writes as leader or follower. */
+  /** For each store index, the writes that it leads (`leads`), and that it applies as leader or follower (`copies`). */
   readonly leads: Float64Array;
   readonly copies: Float64Array;
-  /** By place: the cores that the writes asked for. */
+  /** For each store index, the cores that the writes demand. */
   readonly cores: Float64Array;
   /** The pieces that take writes. Each has its own rates. */
   readonly pieces: readonly Piece[];
-  /** The Region that takes most. */
+  /** The Region with the highest write rate. */
   readonly top: { readonly piece: Piece; readonly rate: number } | undefined;
-  /** The place of its leader. */
+  /** The store index of that Region's leader. */
   readonly topPlace: number;
 }
 
@@ -38,14 +38,14 @@ export interface Limits extends Obstacles {
   /** The share of the requests that reach TiKV at all. */
   readonly served: number;
   readonly gates: Gates;
-  /** Those of the plan, which pass the same gates. */
+  /** The plan's reads, which pass the same gates as the writes. */
   readonly reads: Reads;
-  /** By place: a store's part of the reads, and how many stores share the network of its machine. */
+  /** Return a store's share of the reads, and the number of stores that share its machine's network. */
   readonly readShare: (storeIndex: number) => number;
   readonly neighbours: (storeIndex: number) => number;
-  /** By place: the cores that are left for writes. */
+  /** Returns the cores that a store has left for writes. */
   readonly cores: (storeIndex: number) => number;
-  /** The share of so many bytes a second that a store's flow control lets through. */
+  /** Returns the share of a write rate that a store's flow control admits. */
   readonly admitted: (storeIndex: number, bytesPerSecond: number) => number;
 }
 
@@ -55,7 +55,7 @@ interface Flow {
   rate: number;
 }
 
-/** Sets `inserts` and `updates` of the pieces that it returns. Those of the last flows must be 0 again. */
+/** Returns the flows, and sets `inserts` and `updates` of their pieces. The caller must reset the previous rates to 0. */
 export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, limits: Limits): Flows {
   const spreads = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
   const flows = streams.flatMap((stream): Flow[] => {
@@ -162,7 +162,7 @@ function goesByKeys({ kind }: Stream): boolean {
   return kind === 'insert' || kind === 'rolling';
 }
 
-/** The share of rows whose entries all pass. */
+/** Returns the share of rows for which the row and all its index entries are accepted. */
 function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
   let all = 1;
   for (const { range, spread } of targets)
@@ -171,7 +171,7 @@ function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): n
   return all;
 }
 
-/** The busiest Region of each key range. */
+/** Returns the busiest Region of each key range. */
 function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['top']>> {
   const hottest = new Map<Range, NonNullable<Flows['top']>>();
   for (const { targets, rate, stream } of flows) {

@@ -1,35 +1,41 @@
-/** When space returns: old versions, deleted rows and dropped tables wait for TiDB's garbage collection. */
+/** Models when space is reclaimed: old versions, deleted rows and dropped tables wait for TiDB's garbage collection. */
 
 import type { Costs } from './costs';
 import type { Merges } from './merges';
 import type { Pieces, Range } from './pieces';
 
-/** Source: TiDB, tidb_gc_run_interval. */
+/** The interval of garbage collection. Source: TiDB, tidb_gc_run_interval. */
 const roundMs = 10 * 60_000;
 
-/** A delete mark: a key with its timestamp. Our assumption. */
+/** The assumed size of a delete mark, which is a key with its timestamp. */
 const markBytes = 30;
 
-/** TiKV looks at 100 Regions of a store every 5 minutes, and compacts those with 20 % of dead rows. Source: tikv/tikv store/config.rs. */
+/**
+ * TiKV checks 100 Regions of a store every 5 minutes, and compacts those with 20 % dead rows. Source: tikv/tikv
+ * store/config.rs.
+ */
 export const compactCheck = { regionMs: (5 * 60_000) / 100, share: 0.2 };
 
 interface Removal {
   readonly range: Range;
   readonly atMs: number;
-  /** Bytes that are still to be freed, and how many go each ms once the safe point has passed. Infinite for a drop. */
+  /**
+   * The bytes still to be freed, and the bytes freed per ms after the safe point has passed. Both are infinite for a
+   * drop.
+   */
   bytes: number;
   readonly perMs: number;
 }
 
 export class Garbage {
-  /** When the space of each table was free again. */
+  /** The time at which the space of each table was reclaimed. */
   readonly freed: { readonly table: string; readonly tMs: number }[] = [];
-  /** Delete marks, less all that was freed. */
+  /** The bytes of delete marks, minus all bytes that were freed. */
   addedBytes = 0;
-  /** The most bytes of old versions beyond those of the start, and the life time that kept them. */
+  /** The peak size of old versions beyond the initial amount, and the GC life time at that peak. */
   mostOldVersions = { bytes: 0, lifeMs: 0 };
   private removals: Removal[] = [];
-  /** The bytes that had been overwritten by each time, from the oldest that still counts. */
+  /** The cumulative overwritten bytes over time, starting at the oldest point that is still needed. */
   private readonly overwritten = [{ tMs: 0, bytes: 0 }];
   private safePointMs = Number.NEGATIVE_INFINITY;
 
@@ -39,7 +45,7 @@ export class Garbage {
     private readonly costs: Costs,
   ) {}
 
-  /** The next time that space returns; infinite where none will. */
+  /** Returns the next time at which space is reclaimed, or infinity if there is none. */
   nextMs(nowMs: number, lifeMs: number): number {
     const times = this.removals.map(({ atMs, bytes, perMs }) =>
       atMs < this.safePointMs
@@ -49,7 +55,7 @@ export class Garbage {
     return Math.min(...times);
   }
 
-  /** Nothing is written to the table any more. Its files are deleted in the first round after the life time. */
+  /** Drops a table's ranges, which stops their writes. Their files are deleted in the first GC round after the life time. */
   drop(ranges: readonly Range[], atMs: number): void {
     const all = Number.POSITIVE_INFINITY;
     for (const range of ranges) {
@@ -58,7 +64,7 @@ export class Garbage {
     }
   }
 
-  /** Deleted rows first take more room. `peers`: of a store, which decides how long TiKV takes to look at all of them. */
+  /** Deletes a share of the rows, which at first takes more space. A store's `peers` decide how long compaction takes. */
   delete(ranges: readonly Range[], share: number, atMs: number, peers: number): void {
     for (const range of ranges) {
       const waiting = this.removals.reduce((all, one) => (one.range === range ? all + one.bytes : all), 0);
@@ -77,7 +83,7 @@ export class Garbage {
     }
   }
 
-  /** An unsafe recovery has created the Regions of a piece anew, without data. */
+  /** Discards the data of a piece whose Regions an unsafe recovery has recreated empty. */
   lose(id: number): void {
     for (const piece of this.pieces.ranges.flatMap(({ pieces }) => pieces.filter((one) => one.id === id))) {
       this.addedBytes -= piece.bytes;
@@ -85,7 +91,7 @@ export class Garbage {
     }
   }
 
-  /** The time has passed from `sinceMs` to `nowMs`, with this life time, and so many bytes were overwritten. */
+  /** Runs garbage collection from `sinceMs` to `nowMs`. `bytes` were overwritten in that time. */
   collect(sinceMs: number, nowMs: number, lifeMs: number, bytes: number): void {
     const before = this.safePointMs;
     this.safePointMs = Math.max(before, roundAfter(nowMs) - roundMs - lifeMs);
@@ -96,7 +102,7 @@ export class Garbage {
       this.resize(range, -freed);
       range.deadBytes = Math.max(0, range.deadBytes - freed);
       removal.bytes = range.bytes < 1 ? 0 : removal.bytes - freed;
-      // Deleted rows go bit by bit, and PD merges meanwhile.
+      // Deleted rows are freed gradually, so PD can merge during that time.
       this.merges.allow(range.pieces, perMs === Number.POSITIVE_INFINITY ? nowMs : sinceMs);
       if (removal.bytes < 1 && range.part.isRows)
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });
@@ -107,7 +113,7 @@ export class Garbage {
     this.pieces.setGarbage(old);
   }
 
-  /** As the formula `mvcc_garbage`: what was overwritten within the life time and the lag. The start has its own already. */
+  /** Returns the bytes overwritten within the life time and the lag, as in `mvcc_garbage`, minus the initial amount. */
   private oldVersions(nowMs: number, lifeMs: number, bytes: number): number {
     const { overwritten, costs } = this;
     const all = (overwritten.at(-1)?.bytes ?? 0) + bytes;

@@ -1,4 +1,4 @@
-/** What writes pass before they reach a disk: the TiDB servers, PD's timestamps and the network. */
+/** Computes the "gates", the limits that writes pass before a disk: TiDB's CPU, PD's timestamps and the network. */
 
 import { remembered } from '../../base/collections/remembered';
 import { servingLoad } from '../../model/capacity/serving-load';
@@ -6,16 +6,16 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 
 export interface Gates {
-  /** The shares that the plan's queries take today, by the judge of `size`. They may exceed 1. */
+  /** The utilisation of each by the plan's queries today, as `size` computes it. It may exceed 1. */
   readonly tidbCpu: number;
   readonly timestamps: number;
-  /** Bytes a second of one machine; infinite where the plan does not give it. */
+  /** The network bandwidth of one machine in bytes per second. Infinite if the plan does not give it. */
   readonly line: number;
-  /** Machines with a TiDB server that serves. */
+  /** The number of machines with a running TiDB server. */
   readonly tidbMachines: number;
 }
 
-/** The nodes that serve change seldom, and the steps of the writes are many. */
+/** Returns the gates for the serving nodes. It is cached, because those nodes change far less often than writes step. */
 export const gatesOf = remembered((cluster: Description) =>
   remembered((serving: readonly Node[]): Gates => {
     const { sheet, subject } = cluster.demand;

@@ -1,4 +1,4 @@
-/** PD's merge checker on the Regions that have become small. */
+/** Runs PD's merge checker on the Regions that have become small. */
 
 import { checkMerge, maxMergeKeys } from '../../engines/placement/checker/merge-checker';
 import { defaultPeersPerMinute, limitCost } from '../../engines/placement/controller/store-limit';
@@ -10,17 +10,20 @@ import type { Piece, Pieces } from './pieces';
 
 const mib = 1024 ** 2;
 
-/** For each operator of `merge-schedule-limit`: with the default of 8, the slowest pace that is published. Source: tikv/pd#1789. */
+/**
+ * The merges per second for each operator of `merge-schedule-limit`. With the default of 8, this gives the slowest
+ * published rate. Source: tikv/pd#1789.
+ */
 const mergesPerSecond = 2;
 
-/** Below this PD does not count a Region as hot, and may merge it. Source: tikv/pd, MinHotThresholds. */
+/** Below this rate PD does not count a Region as hot, and may merge it. Source: tikv/pd, MinHotThresholds. */
 const hotBytesPerSecond = 1024;
 
 export class Merges {
   count = 0;
-  /** When there is more to merge; infinite where nothing is small, or PD merges none of it. */
+  /** The next time at which there is something to merge. Infinite if no Region is small, or PD merges none. */
   nextMs = Number.POSITIVE_INFINITY;
-  /** Until something is deleted or split ahead, no piece needs a look. */
+  /** False until data is deleted or pre-split. Before that, no piece needs to be checked. */
   private isAnyAllowed = false;
 
   constructor(
@@ -28,14 +31,14 @@ export class Merges {
     private readonly pieces: Pieces,
   ) {}
 
-  /** PD may merge the Regions of these pieces from `fromMs` on. */
+  /** Allows PD to merge the Regions of these pieces from `fromMs` on. */
   allow(pieces: readonly Piece[], fromMs: number): void {
     for (const piece of pieces) piece.mergesFromMs = Math.max(piece.mergesFromMs ?? 0, fromMs);
     this.nextMs = Math.min(this.nextMs, fromMs);
     this.isAnyAllowed = true;
   }
 
-  /** Merges what PD had time for since `sinceMs`. `cluster` has the settings in force. */
+  /** Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. */
   run(cluster: Description, sinceMs: number, isWorking: boolean): void {
     const { nowMs } = this.world;
     const limit = isWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
@@ -51,7 +54,7 @@ export class Merges {
     }
   }
 
-  /** Asks PD about two of its Regions side by side. */
+  /** Returns true if PD's merge checker would merge two adjacent Regions of a piece. */
   private isMergeable(piece: Piece): boolean {
     const { now, regions } = this.world;
     const region = regions[piece.id - 1];
@@ -80,7 +83,7 @@ export class Merges {
     );
   }
 
-  /** Returns the seconds that it took. */
+  /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
   private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
     const each = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
     const least = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * grownTo)));
@@ -96,7 +99,7 @@ export class Merges {
     return (merged + (isSmall ? this.absorb(piece, cluster) : 0)) * each;
   }
 
-  /** The last Region of a piece goes into its neighbour. Returns the Regions that are gone. */
+  /** Merges the last Region of a piece into a neighbouring piece. Returns the number of Regions removed. */
   private absorb(piece: Piece, { view }: Description): number {
     const { range, regions } = piece;
     const at = range.pieces.indexOf(piece);
@@ -124,7 +127,7 @@ export class Merges {
   }
 }
 
-/** Before a merge, the copies move to the neighbour's stores. That counts against the store limits unless the Region is empty. */
+/** Returns the time to move a Region's copies to its neighbour's stores, by the store limits. An empty Region takes none. */
 function moveSeconds({ stores, storeLimits, view }: Description, { bytes, regions }: Piece): number {
   const copies = view.config.replication.maxReplicas;
   const moves =

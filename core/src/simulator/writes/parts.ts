@@ -1,4 +1,4 @@
-/** The key ranges that writes go to: the rows and the indexes of the plan's tables, and the data that no table describes. */
+/** Lists the "parts", the key ranges that writes go to: the rows and indexes of the plan's tables, and all other data. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -9,33 +9,33 @@ import { shardsOf } from '../../model/sizing/tables/hot-table';
 import type { SizedTable } from '../../model/sizing/tables/regions';
 import type { Costs } from './costs';
 
-/** Inserts go anywhere in the range. */
+/** The value of `tails` for a range whose inserts are spread over all its keys. */
 export const everywhere = Number.POSITIVE_INFINITY;
 
-/** With more places than this that take inserts, none has 0.4 % of them: they count as spread evenly. */
+/** With more tails than this, none receives 0.4 % of the inserts, so the inserts count as spread evenly. */
 const tailsMost = 256;
 
-/** The largest tables keep their own keys, beside those that the scenario names. The others count as data with random keys. */
+/** The number of largest tables that keep their key patterns, besides those in the scenario. Others count as random keys. */
 const tablesMost = 24;
 
-/** A key range at the start. Bytes are of one copy before compression. */
+/** The initial state of a key range. Bytes are of one copy before compression. */
 export interface Part {
   /** Undefined for the data that no table describes. */
   readonly table: string | undefined;
   readonly isRows: boolean;
-  /** The class of data whose rules place it. */
+  /** The index of the class of data whose rules place the range. */
   readonly dataClass: number;
   readonly entryBytes: number;
   /** Entries for each row of the table. */
   readonly entries: number;
-  /** The places where rising keys arrive: one for each shard of each partition. Else `everywhere`. */
+  /** The number of "tails", the points where rising keys arrive: one for each shard of each partition. Or `everywhere`. */
   readonly tails: number;
   readonly partitions: number;
   readonly bytes: number;
   readonly regions: number;
 }
 
-/** `named`: the tables of the scenario. `hasClasses`: false where a dump does not tell the classes of data apart. */
+/** Returns the parts. `named` has the scenario's tables. `hasClasses` is false for a dump, which has no classes of data. */
 export function partsOf(
   cluster: Description,
   costs: Costs,
@@ -52,7 +52,7 @@ export function partsOf(
       : [],
   );
   const byClass = groupBy(ofTables, ({ dataClass }) => dataClass);
-  // A scenario's `state` and the dumps outrank the plan: its tables keep their proportions.
+  // A scenario's `state` and the dumps take precedence over the plan, whose tables are scaled proportionally.
   const moreBytes = costs.dataBytes / (costs.figure('data') || costs.dataBytes || 1);
   const moreRegions = cluster.data.regions / (costs.figure('regions_count') || cluster.data.regions);
   return (hasClasses ? cluster.classes : [{ share: 1 }]).flatMap(({ share }, dataClass) => {
@@ -74,7 +74,7 @@ export function partsOf(
   });
 }
 
-/** A secondary index is taken to have random values. A primary key that is not clustered is an index that may rise. */
+/** Returns a table's parts. Secondary indexes count as random. A non-clustered primary key is an index that may rise. */
 function tableParts({ table, name, rows, indexes }: SizedTable, dataClass: number, rowBytes: number): Part[] {
   const partitions = table.partitions?.value ?? 1;
   const tailsOf = (shards: number) => (shards * partitions > tailsMost ? everywhere : shards * partitions);

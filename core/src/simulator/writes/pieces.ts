@@ -1,4 +1,8 @@
-/** The data in the simulated Regions: how much each holds, of which table, and how it grows and splits. */
+/**
+ * Tracks the data in the simulated Regions ("pieces"): how much each holds, of which table, and how it grows and
+ * splits. A "part" is the key range of a table's rows or indexes, and a "tail" is a point in it where rising keys
+ * arrive.
+ */
 
 import type { RegionLimits } from '../../engines/placement/model/config';
 import type { World } from '../pd/world';
@@ -7,61 +11,61 @@ import { wavesOf } from './split-waves';
 
 /** A simulated Region: one or more Regions of a part, on the same stores. Bytes are of one copy before compression. */
 export interface Piece {
-  /** In the world. */
+  /** The id of the simulated Region in `World`. */
   readonly id: number;
   readonly range: Range;
   bytes: number;
   regions: number;
-  /** Its share of the inserts into its part. */
+  /** The piece's share of the inserts into its part. */
   share: number;
-  /** The places in it where rising keys arrive, 0 where none does, or `everywhere`. A piece with some is one Region. */
+  /** The number of tails in the piece, or `everywhere`. A piece with a finite, positive number is a single Region. */
   tails: number;
-  /** The Regions that it began with, and the bytes at which the next one splits. */
+  /** The piece's initial number of Regions, and the size at which its next Region splits. */
   origin: number;
   splitsAtBytes: number;
-  /** Where the Regions that split off a tail are gathered. */
+  /** The piece that collects the Regions that split off this tail. */
   behind: Piece | undefined;
-  /** From when PD may merge its Regions; undefined where none has become small. */
+  /** The time from which PD may merge the piece's Regions. Undefined if none has become small. */
   mergesFromMs: number | undefined;
-  /** Bytes a second that it accepts: new rows, and rows that replace others. */
+  /** The accepted bytes per second of new rows, and of rows that replace others. */
   inserts: number;
   updates: number;
 }
 
-/** A part as it is now. */
+/** The current state of a part. */
 export interface Range {
   readonly part: Part;
-  /** In the order of their keys. */
+  /** The pieces in key order. */
   readonly pieces: Piece[];
   bytes: number;
-  /** Of `bytes`: deleted rows and their marks. */
+  /** The part of `bytes` that is deleted rows and their marks. */
   deadBytes: number;
   isDropped: boolean;
-  /** The size after which a Region is cut, by bytes or by keys, and the multiple of it at which that happens. */
+  /** The split size, by the byte or the key limit, and the multiple of that size at which a Region splits. */
   readonly splitBytes: number;
   readonly maxSize: number;
 }
 
 export type Content = Pick<Piece, 'bytes' | 'regions' | 'share' | 'tails'>;
 
-/** Told that `bytes` of a piece are now in another, which is on the same stores. */
+/** Called when `bytes` of a piece have moved to another piece on the same stores. */
 export type SplitListener = (parent: Piece, child: Piece, bytes: number) => void;
 
-/** New pieces are so small that a store has some dozens, which lets PD even the disks out to a few percent. */
+/** The target number of pieces. With a few dozen on each store, PD can balance the disks to within a few percent. */
 const piecesWanted = { eachStore: 16, least: 512, most: 4096 };
 
-/** A piece that takes more than this part of a store's share of the inserts is simulated Region by Region. */
+/** A piece that takes more than this fraction of a store's mean share of the inserts is simulated Region by Region. */
 const busyShare = 1 / 8;
 
 export class Pieces {
   readonly ranges: readonly Range[];
   readonly listeners: SplitListener[] = [];
   splits = 0;
-  /** Old versions for each byte of data, beyond those that the start has. */
+  /** The bytes of old versions for each byte of data, beyond the initial amount. */
   private garbage = 0;
   private readonly changed = new Set<Piece>();
 
-  /** `diskPerByte`: bytes on a TiKV disk for each byte of a copy; `copyBytes`: the same of a Region of the usual size. */
+  /** `diskPerByte` is the bytes on a TiKV disk for each byte of a copy. `copyBytes` is the disk size of a usual Region. */
   constructor(
     private readonly world: World,
     parts: readonly Part[],
@@ -89,20 +93,20 @@ export class Pieces {
     return this.bytes / Math.min(most, Math.max(least, eachStore * this.world.alive.length));
   }
 
-  /** The data in a simulated Region of the usual size. */
+  /** The bytes of data in a simulated Region of the usual size. */
   get usualBytes(): number {
     return (this.sizes.copyBytes || 1) / this.onDisk(1);
   }
 
-  /** The rows of a table first. */
+  /** Returns the ranges of a table, the rows first. */
   rangesOf(table: string): Range[] {
     return this.ranges.filter(({ part }) => part.table === table);
   }
 
-  /** Gives a Region of the world its content, after the piece `after` or at the end of the range. */
+  /** Creates the piece for a simulated Region, and inserts it after the piece `after` or at the end of the range. */
   put(range: Range, id: number, content: Content, after?: Piece): Piece {
     const { regions, share, tails } = content;
-    // Each field by name: every step goes over all pieces, and V8 is slow to read what was made by a spread.
+    // The fields are listed because every step reads all pieces, and V8 is slow on objects made by a spread.
     const piece: Piece = {
       id,
       range,
@@ -126,14 +130,14 @@ export class Pieces {
     return piece;
   }
 
-  /** Adds bytes, or removes them. */
+  /** Adds bytes to a piece. A negative number removes them. */
   add(piece: Piece, bytes: number): void {
     piece.bytes += bytes;
     piece.range.bytes += bytes;
     this.changed.add(piece);
   }
 
-  /** Moves some of a piece into a new one on the same stores. The caller sets the Regions that are left. */
+  /** Moves part of a piece into a new piece on the same stores. The caller must update the parent's number of Regions. */
   cut(parent: Piece, content: Content): Piece {
     const child = this.put(parent.range, this.world.splitOff(parent.id), content, parent);
     this.add(parent, -content.bytes);
@@ -144,16 +148,16 @@ export class Pieces {
     return child;
   }
 
-  /** From now on the piece counts as so many Regions of equal size. */
+  /** Makes a piece count as `regions` Regions of equal size. */
   recount(piece: Piece, regions: number): void {
     [piece.regions, piece.origin, piece.splitsAtBytes] = [regions, regions, 0];
     this.changed.add(piece);
   }
 
-  /** Splits what has grown too large. */
+  /** Splits the pieces that have grown too large. */
   split(): void {
     const { quantumBytes } = this;
-    // The set also visits the pieces that are cut off meanwhile.
+    // Iterating the set also visits the pieces that are added meanwhile.
     for (const piece of this.changed) {
       const { splitBytes, maxSize } = piece.range;
       if (piece.tails === 0 || piece.tails === everywhere) this.splitEvenly(piece, quantumBytes);
@@ -164,7 +168,7 @@ export class Pieces {
     }
   }
 
-  /** Old versions are spread over all data. */
+  /** Sets the total bytes of old versions, which are spread evenly over all data. */
   setGarbage(bytes: number): void {
     const garbage = bytes / (this.bytes || 1);
     if (Math.abs(garbage - this.garbage) < 1e-4) return;
@@ -172,12 +176,12 @@ export class Pieces {
     for (const { pieces } of this.ranges) for (const piece of pieces) this.changed.add(piece);
   }
 
-  /** Bytes on a TiKV disk. */
+  /** Converts bytes of data to bytes on a TiKV disk. */
   onDisk(bytes: number): number {
     return bytes * (1 + this.garbage) * this.sizes.diskPerByte;
   }
 
-  /** Tells the world the sizes. Returns whether any has changed. */
+  /** Copies the changed sizes to `World`. Returns true if any size has changed. */
   publish(): boolean {
     const { world, changed } = this;
     if (changed.size === 0) return false;
@@ -191,7 +195,7 @@ export class Pieces {
     return true;
   }
 
-  /** Rising keys leave full Regions behind. */
+  /** Splits full Regions off a tail, as rising keys leave them behind. */
   private splitTail(tail: Piece, quantumBytes: number): void {
     const { splitBytes, maxSize } = tail.range;
     const each = Math.max(1, Math.floor(quantumBytes / splitBytes));
@@ -214,7 +218,7 @@ export class Pieces {
     }
   }
 
-  /** A Region with several shards: each part gets some of them. */
+  /** Splits a Region with several shards, and divides the shards between the two halves. */
   private splitShards(piece: Piece): void {
     const tails = Math.max(1, Math.round(piece.tails * (1 - 1 / piece.range.maxSize)));
     const part = Math.min(tails, piece.tails - 1) / piece.tails;
@@ -241,7 +245,7 @@ export class Pieces {
       piece.bytes > 1.5 * quantumBytes ||
       (piece.inserts > 0 && piece.share * this.world.alive.length > busyShare);
     while (piece.regions >= 2 && isCoarse()) {
-      // One Region is cut as TiKV did; of several, half go.
+      // Cut a single Region at TiKV's split point, and a piece of several Regions in half.
       const isOne = piece.origin < 2;
       const part = isOne ? 1 - 1 / maxSize : Math.floor(piece.origin / 2) / piece.origin;
       const origin = isOne ? piece.origin : piece.origin * part;

@@ -1,4 +1,4 @@
-/** `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. */
+/** Simulates `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. */
 
 import { sum } from '../../base/collections/sum';
 import type { Choose } from '../../engines/placement/choice';
@@ -11,10 +11,10 @@ import type { World } from '../pd/world';
 import { everywhere } from './parts';
 import type { Piece, Pieces, Range } from './pieces';
 
-/** Beyond so many, a new piece stands for several Regions. */
+/** The most new pieces. Beyond this number, each represents several Regions. */
 const piecesMost = 512;
 
-/** Cuts each partition into `regions`. Returns the pieces that were cut or made. */
+/** Cuts each partition into `regions` Regions. Returns the pieces that were cut or created. */
 export function presplit(pieces: Pieces, range: Range, regions: number): Piece[] {
   const cuts = (regions - 1) * range.part.partitions;
   const written = range.pieces.filter(({ share }) => share > 0);
@@ -27,7 +27,7 @@ export function presplit(pieces: Pieces, range: Range, regions: number): Piece[]
     for (const piece of made) pieces.recount(piece, after / made.length);
     return made;
   }
-  // No rising key arrives in the other Regions.
+  // The other Regions stay empty, because no rising key arrives there.
   const empty = after - made.length;
   const count = Math.min(empty, piecesMost);
   const nothing = { bytes: 0, regions: empty / count, share: 0, tails: 0 };
@@ -59,7 +59,7 @@ export function scatter(world: World, pace: Pace, choose: Choose, pieces: readon
     if (!scattered.ok || scattered.operator === undefined) continue;
     const after = applyOperator(region, scattered.operator);
     world.put(after);
-    // An empty Region costs nothing of the store limit.
+    // An empty Region does not count against the store limit.
     const size = { ...world.sizeOf(id), ...(bytes <= regions * 1024 ** 2 ? { regions: 0 } : {}) };
     const sender = world.place(region.leader?.storeId ?? 0);
     for (const { storeId } of after.peers) {

@@ -1,4 +1,4 @@
-/** What was offered, accepted and refused in all, and which Region was hot. */
+/** Records the total writes that were offered, accepted and refused, and which Region was hot. */
 
 import { sum } from '../../base/collections/sum';
 import type { SeriesPoint } from '../../model/results/writes-result';
@@ -8,26 +8,26 @@ import type { Disk } from './disk';
 import type { Cause, Flows } from './flows';
 import type { Range } from './pieces';
 
-/** A Region that takes less than this share of its ceiling harms nobody, however uneven the writes are. */
+/** A Region below this share of its write ceiling is never reported as hot, however uneven the writes are. */
 const harmlessShare = 0.02;
 
 /** A key range with one Region that took more than a store's share of all writes. */
 export interface HotRange {
   readonly range: Range;
-  /** The last leader of that Region. */
+  /** The store index of that Region's last leader. */
   readonly place: number;
   readonly seconds: number;
 }
 
 export class WriteRecord {
-  /** Bytes of one copy before compression. */
+  /** The totals, in bytes of one copy before compression. */
   offered = 0;
   accepted = 0;
   inserted = 0;
   private readonly refused = new Map<Cause, number>();
   private readonly hotRanges = new Map<Range, HotRange>();
   private writingSeconds = 0;
-  /** The sum of `hottest` over these seconds. */
+  /** The busiest store's share of the writes, integrated over `writingSeconds`. */
   private hottestSeconds = 0;
 
   constructor(
@@ -35,7 +35,7 @@ export class WriteRecord {
     private readonly disks: readonly Disk[],
   ) {}
 
-  /** These flows have lasted so long. */
+  /** Records flows that have lasted for `seconds`. */
   add(flows: Flows, seconds: number, costs: Costs): void {
     const { world } = this;
     this.offered += flows.offered * seconds;
@@ -61,13 +61,13 @@ export class WriteRecord {
     });
   }
 
-  /** What held most back. */
+  /** The limit that refused the most writes, or null. */
   get limit(): Cause | null {
     const [most] = [...this.refused].sort(([, a], [, b]) => b - a);
     return most !== undefined && most[1] > 0 ? most[0] : null;
   }
 
-  /** The range that was hot for at least half of the time with writes, or that held most back. */
+  /** The range that was hot the longest, if that was half of the time with writes or hot Regions were the main limit. */
   get hot(): HotRange | undefined {
     const [most] = [...this.hotRanges.values()].sort((a, b) => b.seconds - a.seconds);
     return most && (most.seconds >= this.writingSeconds / 2 || this.limit === 'hot-region')
@@ -75,12 +75,12 @@ export class WriteRecord {
       : undefined;
   }
 
-  /** The share of the writes that the busiest store leads, the mean over time. */
+  /** The share of the writes that the busiest store leads, averaged over time. */
   get meanHottest(): number {
     return this.hottestSeconds / (this.writingSeconds || 1);
   }
 
-  /** The cluster now, under these flows. */
+  /** Returns a point of the series for the current state and these flows. */
   point({ offered, accepted, leads }: Flows): Omit<SeriesPoint, 'tMs'> {
     const { world } = this;
     const tikv = this.disks.filter(({ isTikv, place }) => isTikv && world.peersOn(place) > 0);

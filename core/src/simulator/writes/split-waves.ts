@@ -1,19 +1,20 @@
 /**
- * How a Region splits that grows evenly over its keys. TiKV cuts at `region-max-size`, after `region-split-size` and not
- * in the middle, so Regions that began equal split in waves. Source: tikv/tikv split_check/size.rs.
+ * Models how a Region splits if it grows evenly over its keys. When it reaches `region-max-size`, TiKV cuts it after
+ * `region-split-size` and not in the middle, so Regions that began equal split in waves. Source: tikv/tikv
+ * split_check/size.rs.
  */
 
 export interface Waves {
   readonly regions: number;
-  /** By how much the data must grow until the next one splits. */
+  /** The factor by which the data must grow until the next Region splits. */
   readonly untilNext: number;
 }
 
-/** What has become of one Region that would have `size` without splits. Sizes are multiples of the split size. */
+/** Returns the Regions that result from one Region growing to `size`. Sizes are multiples of the split size. */
 export function wavesOf(size: number, maxSize: number): Waves {
   const [left, right] = [1 / maxSize, 1 - 1 / maxSize];
   let [regions, largest] = [0, 0];
-  // Regions with as many left and right cuts are equal, whatever their order.
+  // Regions with the same numbers of left and right cuts have the same size, whatever the order of the cuts.
   for (let alike = [{ size, count: 1 }]; alike.length > 0; ) {
     const next: typeof alike = [];
     for (const { size: own, count } of alike) {

@@ -1,4 +1,4 @@
-/** Which stores the writes into a key range reach. */
+/** Computes which stores receive the writes into a key range. */
 
 import { majority } from '../../base/facts/majority';
 import { isLearner, type Region } from '../../engines/placement/model/region';
@@ -6,12 +6,12 @@ import type { World } from '../pd/world';
 import { everywhere } from './parts';
 import type { Piece, Range } from './pieces';
 
-/** What keeps a store that is up from writing; by place. */
+/** The reason why a store that is up cannot write, by store index. */
 export type Hindered = ReadonlyMap<number, WriteRefusal>;
 
 export type WriteRefusal = 'disk-space' | 'unavailable';
 
-/** With DR auto-sync: whether a Region waits for a site. `writing`: the ids of the stores whose voters can write. */
+/** With DR auto-sync, returns true if a Region waits for a site. `writing` has the ids of its writable voters' stores. */
 export type Blocks = ((region: Region, writing: readonly number[]) => boolean) | undefined;
 
 export interface Obstacles {
@@ -23,10 +23,10 @@ export interface Spread {
   /** The pieces that take writes, and the share of each. The shares add up to 1. */
   readonly pieces: Piece[];
   readonly shares: number[];
-  /** By place: the share of the writes that a store leads, and that it holds a voter's copy of. */
+  /** For each store index, the share of the writes that it leads, and the share for which it holds a copy. */
   readonly leads: Float64Array;
   readonly copies: Float64Array;
-  /** The shares of the writes whose Region takes them, and whose Region refuses them for lack of space. */
+  /** The share of the writes that is accepted (`open`), and the share that is refused for lack of space (`full`). */
   readonly open: number;
   readonly full: number;
   /** The largest share of one Region, and its piece. */
@@ -34,7 +34,7 @@ export interface Spread {
   readonly topPiece: Piece | undefined;
 }
 
-/** `byKeys`: the writes go where new keys go, and not evenly over the data. */
+/** Returns the spread. If `byKeys` is set, the writes go where new keys arrive, instead of evenly over the data. */
 export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles: Obstacles): Spread {
   const [leads, copies] = [new Float64Array(world.alive.length), new Float64Array(world.alive.length)];
   const pieces: Piece[] = [];
@@ -77,7 +77,7 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
   };
 }
 
-/** A write needs a majority of the voters. A leader that cannot write hands over to one of them. */
+/** Returns why a Region refuses writes, if it does. Any majority of voters suffices, since a blocked leader hands over. */
 function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles): WriteRefusal | undefined {
   const writing: number[] = [];
   let [voters, hasFull] = [0, false];

@@ -1,15 +1,21 @@
-/** What TiKV counts as used besides its SST files. Source: tikv/tikv components/server/src/server.rs, init_storage_stats_task. */
+/**
+ * Computes the space that TiKV counts as used besides its SST files. Source: tikv/tikv
+ * components/server/src/server.rs, init_storage_stats_task.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { InstanceSettings } from '../../input/config/instance-settings';
 
 const mib = 1024 ** 2;
 
-/** All sizes are bytes. Those of writes are of one copy before compression. */
+/** All sizes are in bytes. The sizes of writes are of one copy before compression. */
 export class StoreFiles {
   private readonly bufferBytes: number;
 
-  /** `fileBytes`: of Raft Engine, 0 where RocksDB holds the log. `purgeBytes`: `raft-engine.purge-threshold`. `diskPerByte`: what a byte takes in an SST file. */
+  /**
+   * `fileBytes` is the size of a Raft Engine file, or 0 if RocksDB holds the log. `purgeBytes` is
+   * `raft-engine.purge-threshold`. `diskPerByte` is the space that a byte takes in an SST file.
+   */
   constructor(
     { amount }: InstanceSettings,
     readonly fileBytes: number,
@@ -23,7 +29,7 @@ export class StoreFiles {
   }
 
   /**
-   * The Raft log, of which the Regions keep `keptBytes`, and to which `appendedBytes` were ever written. Raft Engine
+   * Returns the size of the Raft log if the Regions keep `keptBytes` of a total of `appendedBytes`. Raft Engine
    * deletes no file below its threshold. It has two queues, and counts the open file of each as full. Source:
    * tikv/raft-engine src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
    */
@@ -35,8 +41,9 @@ export class StoreFiles {
   }
 
   /**
-   * What the last writes take more in memtables than in SST files. Memtables count as full once they have been, since a
-   * store refuses writes at its peak. Source: tikv/tikv components/engine_rocks/src/util.rs, get_engine_cf_used_size.
+   * Returns the extra space that recent writes take in memtables compared with SST files. Memtables that have filled
+   * once count as full, because a store refuses writes at its peak. Source: tikv/tikv
+   * components/engine_rocks/src/util.rs, get_engine_cf_used_size.
    */
   memtableBytes(writtenBytes: number): number {
     return Math.min(writtenBytes, this.bufferBytes) * Math.max(0, 1 - this.diskPerByte);

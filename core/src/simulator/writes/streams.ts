@@ -1,4 +1,4 @@
-/** What applications send: the writes of the plan, and those of the scenario. */
+/** Builds the streams of writes that applications send: those of the plan, and those of the scenario. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -6,36 +6,39 @@ import type { Description } from '../../model/description/describe';
 import type { Costs } from './costs';
 import type { Pieces, Range } from './pieces';
 
-/** Rows that are written together with their index entries: if one Region refuses them, none is written. */
+/** A stream of rows with their index entries. If one Region refuses its entry, the whole row is not written. */
 export interface Stream {
-  /** Bytes a second, one copy before compression. */
+  /** The offered bytes per second, of one copy before compression. */
   readonly offered: number;
   readonly targets: readonly { readonly range: Range; readonly share: number }[];
   /**
-   * `insert`: new rows, where their keys go. `even`: new rows, all over the data. `update`: the same, in place of old ones.
-   * `rolling`: new rows where their keys go, while as many old ones are deleted.
+   * The kind of writes:
+   * - `insert`: new rows, at the position of their keys.
+   * - `even`: new rows, spread over all data.
+   * - `update`: rows that replace old ones, spread over all data.
+   * - `rolling`: new rows at the position of their keys, while as many old rows are deleted.
    */
   readonly kind: 'insert' | 'even' | 'update' | 'rolling';
-  /** It is a part of the plan's queries, and not a `do: write`. */
+  /** True if the stream is part of the plan's queries, and not a `do: write`. */
   readonly isPlanned?: boolean;
-  /** Seconds of CPU for each byte, on all stores together. */
+  /** The CPU seconds for each byte, on all stores together. */
   readonly cpuPerByte: number;
 }
 
-/** A `do: write`. */
+/** The load of a `do: write` event. */
 export interface Load {
   readonly table: string | undefined;
   readonly bytesPerSecond: number;
   readonly toMs: number;
 }
 
-/** What the plan's reads take of all TiKV stores together. */
+/** The resources that the plan's reads use on all TiKV stores together. */
 export interface Reads {
   readonly cores: number;
   readonly diskBytesPerSecond: number;
-  /** What they send to the TiDB servers. */
+  /** The bytes per second that the stores send to the TiDB servers. */
   readonly sentBytesPerSecond: number;
-  /** How many times more queries there are than today. */
+  /** The ratio of the current queries to today's. */
   readonly busier: number;
 }
 
@@ -50,8 +53,9 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 }
 
 /**
- * The plan between two times. Its growth is inserted, each table getting as much as it has of the data at the start.
- * What it writes beyond that overwrites rows. A table whose keys rise gets at least `insert_share` of its writes as inserts, as in `size`.
+ * Returns the plan's writes and reads between two times. The growth is inserted into the tables in proportion to
+ * their initial sizes, and all other writes overwrite rows. For a table with rising keys, at least `insert_share` of
+ * the writes are inserts, as in `size`.
  */
 export function planStreams(
   { demand }: Description,
@@ -99,7 +103,7 @@ export function planStreams(
     ),
   ];
   return {
-    // Where the plan has queries, they take the CPU that `size` counts for them.
+    // If the plan has queries, they take the CPU that `size` computes for them.
     streams: streams.map((one) => ({
       ...one,
       isPlanned: true,
@@ -119,7 +123,7 @@ export function planStreams(
   };
 }
 
-/** Each partition of these rows has one place where keys arrive. Advice that is being tried gives its pieces more. */
+/** Returns true if each partition's rows have one point where keys arrive. False while advice to shard is being tried. */
 function isRising({ part, pieces }: Range): boolean {
   return (
     part.isRows && part.tails === part.partitions && sum(pieces.map(({ tails }) => tails)) < 2 * part.tails

@@ -1,4 +1,4 @@
-/** The writes of a simulation. They flow at constant rates from one step to the next, and no single row is simulated. */
+/** Simulates writes as flows with constant rates from one step to the next. Single rows are not simulated. */
 
 import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
@@ -22,31 +22,33 @@ import type { Blocks, Hindered } from './spread';
 import { type Load, loadStreams, noReads, planStreams } from './streams';
 
 export interface Writing {
-  /** The plan's writes and growth go on all the time. */
+  /** True if the plan's writes and growth continue throughout. */
   readonly isPlanned: boolean;
   /** The tables that the scenario names. */
   readonly tables: ReadonlySet<string>;
-  /** A table whose rising keys get so many shards from the start: advice that is being tried. */
+  /** A table whose rising keys are sharded from the start, in order to try that advice. */
   readonly sharded?: { readonly table: string; readonly shards: number };
 }
 
 /** The state of the cluster, as far as writes depend on it. */
 export interface Conditions {
-  /** With the settings in force. */
+  /** The cluster with the current settings. */
   readonly cluster: Description;
   /** The share of the requests that reach TiKV. */
   readonly served: number;
   readonly serving: readonly Node[];
-  /** PD hands out IDs for splits, and merges. */
+  /** True if PD can allocate ids for splits, and can merge. */
   readonly isPdWorking: boolean;
-  /** By place: stores that a failure keeps from writing, and how many times slower the disks of others are. */
+  /** By store index: the stores that a failure stops from writing, and the factors by which other disks are slowed. */
   readonly hindered: Hindered;
   readonly slowness: ReadonlyMap<number, number>;
   readonly blocks: Blocks;
 }
 
-/** A step is at most this part of the whole time, and brings a disk that nears a limit at least this share of its size.
- * Rising keys add at most this share to a store's data. */
+/**
+ * The limits on a step. There are at least `least` steps. A disk near a limit advances by at least `diskShare` of its
+ * size, and rising keys add at most `storeShare` to a store's data.
+ */
 const steps = { least: 200, diskShare: 0.001, storeShare: 0.05 };
 
 export class Writes {
@@ -56,15 +58,15 @@ export class Writes {
   readonly garbage: Garbage;
   readonly absences: Absences;
   readonly record: WriteRecord;
-  /** By place. */
+  /** The disk of each store, by store index. */
   readonly disks: readonly Disk[];
   readonly loads: Load[] = [];
   flows: Flows | undefined;
-  /** When the rates have to be worked out again. */
+  /** The time at which the rates must be recomputed. */
   nextMs = 0;
   private lastMs = 0;
   private stepSeconds = 1;
-  /** Since the disks were measured, a copy has gone to one that has no room for all of it. */
+  /** True if, since the disks were last measured, a copy has moved to a disk without room for all of it. */
   private hasFilledDisk = false;
   private readonly tiflashScale: number;
 
@@ -92,7 +94,7 @@ export class Writes {
     for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
     this.pieces.publish();
     world.countFromNow();
-    // The description counts TiKV's Raft log among the bytes of a copy; here it is counted apart, and TiFlash has none of it.
+    // The description includes TiKV's Raft log in a copy's bytes. Here the log is separate, and TiFlash has none.
     this.tiflashScale =
       (start.data.regions * start.data.copyBytes) / (costs.dataBytes * costs.diskPerByte) || 1;
     this.merges = new Merges(world, this.pieces);
@@ -103,7 +105,7 @@ export class Writes {
     this.measure();
   }
 
-  /** Until when something is under way that ends by itself: a load, garbage collection, merges, or a store that catches up. */
+  /** Returns the end of the work in progress that ends by itself: a load, garbage collection, merges, or a catch-up. */
   busyUntilMs(cluster: Description): number {
     const ends = [
       this.garbage.nextMs(this.world.nowMs, this.lifeMs(cluster)),
@@ -114,7 +116,10 @@ export class Writes {
     return Math.max(0, ...ends.filter(Number.isFinite));
   }
 
-  /** Whether all that was accepted has landed; the pieces hold what was there, plus what was inserted, less what was freed; and the stores hold the pieces. */
+  /**
+   * True if bytes are conserved: the pieces hold the initial data plus inserts minus freed bytes, and the stores hold
+   * the pieces.
+   */
   get isConserved(): boolean {
     const { world, pieces } = this;
     const all = pieces.ranges.flatMap((range) => range.pieces);
@@ -130,14 +135,14 @@ export class Writes {
     );
   }
 
-  /** A copy has been sent: one disk has read it, and another has written it. */
+  /** Records the disk traffic of a moved copy, which one disk has read and another has written. */
   noteMove({ sender, target, size }: Move): void {
     this.hasFilledDisk ||= (this.disks[target]?.roomBytes ?? 0) < 0;
     for (const disk of target < 0 ? [] : [this.disks[sender], this.disks[target]])
       if (disk !== undefined) disk.snapshotBytes += this.world.copyBytesAt(disk.place) * size.bytes;
   }
 
-  /** Lets the writes since the last step land. Returns whether the data has changed. */
+  /** Applies the writes since the last step. Returns true if the data has changed. */
   advance({ cluster, isPdWorking }: Conditions): boolean {
     const { flows, pieces, lastMs } = this;
     const { nowMs } = this.world;
@@ -165,7 +170,7 @@ export class Writes {
     return this.measure();
   }
 
-  /** Tells the world what is on the disks. Returns whether the data has changed. */
+  /** Updates `World` with the contents of the disks. Returns true if the data has changed. */
   measure(): boolean {
     const { world } = this;
     const hasChanged = this.pieces.publish();
@@ -181,11 +186,11 @@ export class Writes {
     return hasChanged;
   }
 
-  /** Lets the stores catch up that have returned, and returns their places. */
+  /** Starts the catch-up of the stores that have returned, and returns their indexes. */
   followStores({ snapshotBytesPerSecond }: Description): number[] {
     const returned = this.absences.follow((storeIndex) => {
       const spare = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
-      // A store applies the logs of its Regions with two threads, as it does a hot Region with one.
+      // A store applies logs with two threads, and `hot_region_bytes` is the rate of one thread.
       const log = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
         spare / (this.disks[storeIndex]?.traffic.work ?? 1),
@@ -196,7 +201,7 @@ export class Writes {
     return returned;
   }
 
-  /** Works out what flows from now on, and for how long. `untilMs`: the end of the simulation, where it is known. */
+  /** Computes the flows from now on, and how long they last. `untilMs` is the end of the simulation, if known. */
   solve(conditions: Conditions, untilMs: number | undefined): Flows {
     const { world, pieces, costs, disks } = this;
     const { cluster, served, slowness } = conditions;
@@ -229,7 +234,7 @@ export class Writes {
       blocks: conditions.blocks,
       cores: (storeIndex) => {
         const cores = disks[storeIndex]?.cores ?? Number.POSITIVE_INFINITY;
-        // Where reads alone take all cores, writes still get their turn.
+        // Writes still get a tenth of the cores if reads alone would use all of them.
         return Math.max(cores / 10, cores - plan.reads.cores * readsOf(storeIndex));
       },
       admitted: (storeIndex, rate) =>
@@ -262,7 +267,7 @@ export class Writes {
     return flows;
   }
 
-  /** Until a piece has to be split, a disk reaches a limit, or flow control sets in. */
+  /** Returns the seconds until a piece must split, a disk reaches a limit, or flow control starts. */
   private secondsToChange(flows: Flows, { view }: Description, leftSeconds: number): number {
     const { world, pieces } = this;
     const tailBytes = this.tailBytes(flows, view.config.schedule.lowSpaceRatio, leftSeconds);
@@ -271,7 +276,7 @@ export class Writes {
       inserts += piece.inserts;
       all += piece.inserts + piece.updates;
       const { splitBytes } = piece.range;
-      // Few Regions with many inserts have to be followed split by split.
+      // A few Regions with many inserts must be simulated split by split.
       const step =
         piece.tails === 1 ? Math.max(tailBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
       seconds = Math.min(seconds, step / piece.inserts);
@@ -297,8 +302,8 @@ export class Writes {
   }
 
   /**
-   * What rising keys may leave on their stores in one step, before PD spreads it. It is less near a limit and near the
-   * end, where it would show as a store that is too full.
+   * Returns the bytes that rising keys may add to their stores in one step, before PD spreads them. The amount is
+   * smaller near a limit and near the end, where it would make a store look too full.
    */
   private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, leftSeconds: number): number {
     const { world, pieces } = this;
