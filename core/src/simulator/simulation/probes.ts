@@ -1,4 +1,4 @@
-/** Reads what expectations ask about while a play runs: the curve of a result has too few points to judge by. */
+/** Measures the metrics of expectations while a simulation runs, because the result's curve is too coarse to judge them. */
 import type { ScriptExpectation } from './script/script';
 import type { SharePoint } from './shares';
 import type { Stage } from './stage';
@@ -13,7 +13,7 @@ export class Probes {
     }
   }
 
-  /** The next moment that an expectation names. */
+  /** The next time that an expectation names. */
   get nextMs(): number {
     const { script, writing } = this.stage;
     const times = [...(writing === undefined ? this.readings.keys() : script.expectations)]
@@ -29,7 +29,7 @@ export class Probes {
     }
   }
 
-  /** The course of `lost`, `degraded` or `usedShare`. */
+  /** Returns the recorded curve of an expectation on `lost`, `degraded` or `usedShare`. */
   of(expectation: ScriptExpectation): readonly SharePoint[] {
     return this.readings.get(expectation) ?? [];
   }

@@ -1,4 +1,4 @@
-/** PD's online unsafe recovery: `pd-ctl unsafe remove-failed-stores`. Source: tikv/pd pkg/unsaferecovery. */
+/** Simulates PD's online unsafe recovery, `pd-ctl unsafe remove-failed-stores`. Source: tikv/pd pkg/unsaferecovery. */
 
 import { majority } from '../../base/facts/majority';
 import { atLeast } from '../../base/facts/versions';
@@ -20,14 +20,14 @@ import type { Progress, Recovery, RecoveryRefusal, Stage } from './stage';
 /** A Region without a quorum. */
 interface Broken {
   readonly region: Region;
-  /** The copy that PD has lead; undefined where TiKV has none. */
+  /** The copy that PD forces to lead. Undefined if no copy is left on TiKV. */
   readonly leader: Peer | undefined;
   readonly isOnlyInTiflash: boolean;
-  /** From PD's plan until that copy leads. */
+  /** The time from PD's plan until that copy leads. */
   readonly forceMs: number;
 }
 
-/** Runs the recovery from now on. The Regions change at its end: they refuse requests until then. */
+/** Runs the recovery from now on. The Regions change only at its end, and refuse requests until then. */
 export function* recovering(stage: Stage, progress: Progress): Process {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
@@ -45,7 +45,7 @@ export function* recovering(stage: Stage, progress: Progress): Process {
     members.delete(node);
     faults.buried.add(node);
   }
-  // PD schedules nothing meanwhile.
+  // PD schedules nothing during a recovery.
   const [resumesMs, timeoutMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
   pd.resumesMs = Math.max(resumesMs, timeoutMs);
   stage.update();
@@ -65,13 +65,14 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   stage.update();
 }
 
-/** Regions report at different moments of their interval. So many steps stand for that. */
+/** The number of steps that approximate the Regions' heartbeats, which are spread over one interval. */
 const reportSteps = 12;
 
 /**
- * PD forgets all Regions when a recovery that has changed some is finished, and learns each from its next heartbeat.
- * Requests for the recovered Regions wait until then: their routes are new. The others keep their cached routes. At the
- * low end the new leaders report just after the end. Source: changeStage, and tikv/tikv fsm/peer.rs, on_pd_heartbeat_tick.
+ * Returns the periods in which requests wait for recovered Regions. After a recovery that changed Regions, PD drops
+ * its Region cache and relearns each Region from its next heartbeat. Only recovered Regions are affected, because
+ * clients keep their cached routes to the others. At the low end, the new leaders report immediately. Source:
+ * changeStage, and tikv/tikv fsm/peer.rs, on_pd_heartbeat_tick.
  */
 export function unreportedRegions({
   recoveries,
@@ -103,7 +104,7 @@ function silentStore(stage: Stage): Node | undefined {
   return stage.storesOf(stage.members).find(({ place }) => stage.world.alive[place] === 0)?.node;
 }
 
-/** A stage begins with the stores' heartbeats, and ends once every store that is not named has reported on it. */
+/** Runs the stages and returns true on success. Each stage ends once all remaining stores have reported in a heartbeat. */
 function* runningStages(stage: Stage, recovery: Recovery, timeoutMs: number): Process<boolean> {
   const { pd } = stage;
   const { storeHeartbeatMs } = pd.cluster.raftstore;
@@ -111,7 +112,7 @@ function* runningStages(stage: Stage, recovery: Recovery, timeoutMs: number): Pr
   const forceMs = broken.reduce((most, one) => Math.max(most, one.forceMs), 0);
   const stages = recoveryStages({
     learnersOnly: broken.filter(({ isOnlyInTiflash }) => isOnlyInTiflash).length,
-    // A simulated merge takes no time, so none is under way.
+    // A simulated merge takes no time, so none is in progress.
     merging: 0,
     withoutQuorum: broken.filter(({ leader }) => leader !== undefined).length,
     emptyRanges: broken.filter(({ leader }) => leader === undefined).length,
@@ -154,7 +155,10 @@ function brokenRegions(stage: Stage): Broken[] {
   });
 }
 
-/** Returns the ms until `leader` leads by force. Undefined if the voters that are left are a quorum, for TiKV refuses then. */
+/**
+ * Returns the ms until `leader` leads by force. Undefined if the remaining voters are a quorum, because TiKV then
+ * refuses.
+ */
 function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: number[]): number | undefined {
   const voters = peers.filter((peer) => !isLearner(peer));
   const left = voters.filter(({ storeId }) => !failed.includes(storeId));
@@ -162,7 +166,7 @@ function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: numbe
   return hasQuorum ? undefined : forceLeaderMs(pd.cluster.raftstore, isLearner(leader));
 }
 
-/** Failed voters become learners, and a learner that leads becomes a voter. Returns the simulated leaders made. */
+/** Demotes failed voters, promotes the forced leaders and recreates lost Regions. Returns the number of new leaders. */
 function restore(stage: Stage, recovery: Recovery): number {
   const { world, pd, gaps, members, nowMs } = stage;
   const failed = buriedIds(stage);

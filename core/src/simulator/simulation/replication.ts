@@ -1,4 +1,4 @@
-/** DR auto-sync: PD switches its state, the stores learn of it by their heartbeats, and Regions commit by it. */
+/** Simulates DR auto-sync: PD switches its state, stores learn it from heartbeats, and it decides when Regions commit. */
 
 import {
   type DrAutoSyncConfig,
@@ -15,17 +15,17 @@ import type { Process } from './event-queue';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
-/** The state at a moment, and what the DR site lacks then. */
+/** The state at one moment, and the data that the DR site lacks then. */
 export interface Exposure {
   readonly tMs: number;
   readonly state: DrState;
-  /** Writes from this moment on may be at the primary site alone; null where all wait for both sites. */
+  /** Writes since this time may exist only at the primary site. Null if all writes wait for both sites. */
   readonly unsyncedSinceMs: number | null;
-  /** Some Regions have no voter at the DR site, so no state protects them. */
+  /** True if some Regions have no voter at the DR site, so that no state protects them. */
   readonly lacksDrVoters: boolean;
 }
 
-/** What DR auto-sync needs of the stage that owns it. */
+/** The part of `Stage` that DR auto-sync needs. */
 interface Surroundings {
   readonly periods: readonly { readonly unsynced: number }[];
   readonly ledger: Ledger;
@@ -34,8 +34,8 @@ interface Surroundings {
 }
 
 /**
- * Returns whether a commit needs a voter in both sites. In `sync_recover` that holds only for Regions that have caught up.
- * Source: tikv/tikv components/raftstore/src/store/peer.rs, switch_replication_mode.
+ * Returns true if a commit needs a voter in both sites. In `sync_recover` that holds only for Regions that have
+ * caught up. Source: tikv/tikv components/raftstore/src/store/peer.rs, switch_replication_mode.
  */
 function needsBothSites(state: DrState, hasCaughtUp: boolean): boolean {
   return state === 'sync_recover' ? hasCaughtUp : state !== 'async';
@@ -43,17 +43,17 @@ function needsBothSites(state: DrState, hasCaughtUp: boolean): boolean {
 
 const never = Number.POSITIVE_INFINITY;
 
-/** While PD repairs, the writes that wait for a site are counted anew this often. */
+/** The interval at which the writes that wait for a site are recounted during a repair. */
 const recountMs = 5 * 60_000;
 
 export class Replication {
-  /** Each state from its start. */
+  /** The history of states, each with its start time. */
   readonly states: Exposure[] = [];
-  /** When the last TiKV of the primary site fell silent; undefined while one is up. */
+  /** The state when the last TiKV of the primary site went silent. Undefined while one is up. */
   primaryLoss: Exposure | undefined;
   private status: DrStatus = firstDrStatus;
   private switchedMs = Number.NEGATIVE_INFINITY;
-  /** What the stores work by, and confirm. */
+  /** The status that the stores currently use and confirm. */
   private inStores: DrStatus = firstDrStatus;
   private unsyncedSinceMs: number | null = null;
   private looksFromMs = 0;
@@ -62,29 +62,29 @@ export class Replication {
   constructor(
     private readonly pd: Pd,
     private readonly config: DrAutoSyncConfig,
-    /** Only where data is written. */
+    /** Undefined unless writes are simulated. */
     private readonly absences: Absences | undefined,
   ) {
-    // Where a site is down before the first event, PD has passed async_wait long ago.
+    // If a site is down before the first event, PD has already passed `async_wait`.
     for (let steps = 0; steps < 2; steps++) this.inStores = this.status = this.next();
     this.record();
     this.wasPrimaryUp = this.isPrimaryUp;
   }
 
-  /** Whether writes to a Region wait for a site. `writing`: the ids of the stores whose voters can take them. */
+  /** Returns true if writes to a Region wait for a site. `writing` has the ids of the stores whose voters can write. */
   blocks({ peers }: Region, writing: readonly number[]): boolean {
     const voters = peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId));
-    // Of the Regions in sync_recover, those that have caught up wait: we take all to be among them.
+    // In `sync_recover`, only Regions that have caught up wait. Assume that all have.
     const enabled = needsBothSites(this.inStores.state, true);
     return enabled && this.groupsOf(writing) < Math.min(2, this.groupsOf(voters));
   }
 
-  /** Whether a store, by its id, is a TiKV of the DR site. */
+  /** Returns true if the store with this id is a TiKV of the DR site. */
   isInDr(storeId: number): boolean {
     return this.isTikvIn(storeId, this.config.dr);
   }
 
-  /** Follows the play. It sleeps until a timer of PD runs out, or the cluster changes. */
+  /** Runs the state machine during a simulation. It sleeps until one of PD's timers expires or the cluster changes. */
   *running(stage: Surroundings): Process {
     const { periods, ledger } = stage;
     let counted = { copies: 0, atMs: 0 };
@@ -129,7 +129,7 @@ export class Replication {
     const { world, cluster } = this.pd;
     const { stores, nowMs, profile } = world.now;
     const { status, config, inStores } = this;
-    // In a simulation PD's clock stands still, so what it remembers moves back.
+    // The clock of PD's view is fixed, so move the remembered start time back instead.
     const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
     return stepDrAutoSync(
       { ...status, asyncStartMs },
@@ -137,7 +137,7 @@ export class Replication {
         config,
         profile,
         nowMs,
-        // Older versions compare these with the learners, of which a store has only the simulated ones.
+        // Older versions compare the Region count with the learner count, which includes only simulated peers.
         stores: stores.map((store, storeIndex) => ({ ...store, regionCount: world.peersOn(storeIndex) })),
         rules: cluster.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
@@ -150,13 +150,13 @@ export class Replication {
     return Math.max(0, this.switchedMs);
   }
 
-  /** Every leader has sent a heartbeat under the new state by then. */
+  /** The time by which every leader has sent a heartbeat in the new state. */
   private get reportedMs(): number {
     const { storeHeartbeatMs, regionHeartbeatMs } = this.pd.cluster.raftstore;
     return this.switchedMs + storeHeartbeatMs + regionHeartbeatMs;
   }
 
-  /** When the next store will have caught up; infinite where none is at it. */
+  /** The time at which the next store will have caught up. Infinite if no store is catching up. */
   private get caughtUpMs(): number {
     const ends = [...(this.absences?.caughtUp.values() ?? [])].map(({ endsMs }) => endsMs);
     return Math.min(...ends.filter((ms) => ms > this.pd.world.nowMs));
@@ -167,7 +167,7 @@ export class Replication {
     return world.isUp(storeId) && (this.absences?.behindUntilMs(world.place(storeId)) ?? 0) <= world.nowMs;
   }
 
-  /** Returns whether PD has heard from every Region, under its present state, that both sites have caught up. */
+  /** Returns true if every Region has reported to PD, in the current state, that both sites have caught up. */
   private areRegionsInSync(): boolean {
     const { regions, nowMs } = this.pd.world;
     const isInSync = ({ leader, peers }: Region) => {
@@ -179,7 +179,7 @@ export class Replication {
     return hasReports && regions.every(isInSync);
   }
 
-  /** The next moment at which PD or the stores may switch although nothing else happens. */
+  /** The next time at which PD or the stores may switch without any other event. */
   private get dueMs(): number {
     const { world, cluster, hasMajority } = this.pd;
     const { waitStoreTimeoutMs, waitRecoverTimeoutMs } = this.config;
@@ -232,7 +232,7 @@ export class Replication {
     return store === undefined ? '' : labelValue(store, this.config.labelKey);
   }
 
-  /** Counts the commit groups of these stores: each value of the label is one, and a store without it is in none. */
+  /** Counts the commit groups of these stores. Each label value is one group, and a store without the label is in none. */
   private groupsOf(storeIds: readonly number[]): number {
     return new Set(storeIds.flatMap((id) => this.siteOf(id) || [])).size;
   }

@@ -1,4 +1,4 @@
-/** How a TiDB server finds the new leader of a Region. Source: tikv/client-go, its Region cache and back-off. */
+/** Models how a TiDB server finds a Region's new leader. Source: tikv/client-go, its Region cache and back-off. */
 
 import type { RandomStream } from '../../base/random';
 import { leaderExhaustedMs } from '../../engines/elections/hang';
@@ -12,20 +12,21 @@ import type { Gap } from './gaps';
 export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
 
 /**
- * A request waits for so long before it returns an error: the budget of a read, which `tidb_backoff_weight` doubles by
- * default. Source: tikv/client-go, getMaxBackoff and DefBackOffWeight.
+ * The time that a request waits before it returns an error: the budget of a read, which `tidb_backoff_weight` doubles
+ * by default. Source: tikv/client-go, getMaxBackoff and DefBackOffWeight.
  */
 export const givesUpMs = 2 * backOff.budgetMs;
 
-/** Until TiDB stops trusting the leader in its Region cache. */
+/** Returns the time until TiDB invalidates the leader in its Region cache. */
 function staleRouteMs(loss: Loss, { requests }: Description, random: RandomStream): number {
   const [from, to] = noticedMs[loss];
   return loss === 'hang' ? requests.hang.requestMs : from + random.below(to - from);
 }
 
 /**
- * How long a hang can keep requests waiting. If neither a request nor PD wakes enough of its voters, a Region sleeps
- * until its third check for stale peers: 15 min by default. tikv/tikv#16368 measured 13, and #18916 more than 10.
+ * Returns the longest wait that a hang can cause. If neither a request nor PD wakes enough voters, a Region
+ * hibernates until its third stale-peer check, 15 min by default. tikv/tikv#16368 measured 13 min, and #18916 more
+ * than 10.
  */
 function longestHangMs(settings: RaftstoreSettings): number {
   const { hibernateRegions, staleCheckMs, baseTickMs } = settings;
@@ -34,9 +35,9 @@ function longestHangMs(settings: RaftstoreSettings): number {
 }
 
 /**
- * When requests for a Region succeed again, in ms of the simulation. `mid`: at the first retry after it has a leader.
- * `high`: after a whole back-off budget, as under load. `low`: at the election, and with the median election at the
- * latest, since an application that uses a few Regions does not wait for the slowest of all.
+ * Returns when requests for a Region succeed again, in ms of the simulation. `mid` is the first retry after the
+ * election. `high` adds a whole back-off budget, as under load. `low` is the election itself, but no later than the
+ * median election, because an application that uses a few Regions does not wait for the slowest one.
  */
 export function servedMs(gap: Gap, cluster: Description, random: RandomStream): TimeRange {
   const { fromMs, loss, backMs, isElection } = gap;

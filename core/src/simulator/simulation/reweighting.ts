@@ -14,7 +14,7 @@ import type { World } from '../pd/world';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
-/** The shares of all Regions, 0..1, that lose their quorum and their last voter when these TiKV stores fail. */
+/** Returns the shares of all Regions, 0..1, that lose their quorum and their last voter if these TiKV stores fail. */
 export type ExpectedOutage = (
   cluster: Description,
   failed: readonly Node[],
@@ -22,19 +22,19 @@ export type ExpectedOutage = (
 
 type IsGone = (storeId: number) => boolean;
 
-/** Ids of the simulated Regions. `down` have no quorum, and are not lost. */
+/** The ids of the simulated Regions by outcome. Those in `down` have no quorum, but are not lost. */
 type Strata = Record<'lost' | 'down' | 'served', number[]>;
 
-/** Once copies have moved, the sample knows a history that no formula has. So many Regions give its share to a fifth. */
+/** The number of affected Regions from which the sample is trusted after copies have moved. The error is then about 20 %. */
 const regionsEnough = 25;
 
-/** Rounding misplaces at most this share of the Regions of a sample. */
+/** The largest share of a sample's Regions that rounding can misplace. */
 const strayShare = 0.01;
 
 export class Reweighting {
   private readonly world: World;
   private hasMoved = false;
-  /** By place: the simulated copies that each silent TiKV store had when it went silent. */
+  /** For each silent TiKV store's index, the number of simulated copies that it had when it went silent. */
   private silent = new Map<number, number>();
   private fitted = '';
 
@@ -50,11 +50,12 @@ export class Reweighting {
     });
   }
 
-  /** To be called when stores have gone silent or returned, before the Regions elect. */
+  /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect. */
   fit(isGone: IsGone): void {
     const { world, silent: before } = this;
     const { stores } = this.pd.cluster;
-    // A store that a recovery has removed counts no more, and its Regions keep their weights until they are restored.
+    // A store that a recovery has removed no longer counts, and its Regions keep their weights until they are
+    // restored.
     const isRemoved = (storeIndex: number) => world.now.stores[storeIndex]?.nodeState === 'Removed';
     const storeIndexes = [...stores.keys()].filter(
       (storeIndex) => world.alive[storeIndex] === 0 && stores[storeIndex]?.node.role === 'tikv',
@@ -85,7 +86,7 @@ export class Reweighting {
     this.weigh(strata, unavailable, lost);
   }
 
-  /** The outage after copies have moved. The sample decides where it has enough Regions. */
+  /** Estimates the outage after copies have moved. Uses the sample if it has enough affected Regions. */
   private estimated(strata: Strata, before: ReadonlyMap<number, number>, gone: readonly number[]) {
     const cluster = this.clusterNow();
     const storeIndexes = [...this.silent.keys()];
@@ -102,7 +103,7 @@ export class Reweighting {
     return { unavailable, lost: Math.min(unavailable, lost || this.shareOf(strata.lost)) };
   }
 
-  /** The settings in force, on the stores that hold copies or may get some. */
+  /** Returns the cluster with the current settings, and only the stores that hold copies or may receive some. */
   private clusterNow(): Description {
     const { world } = this;
     const { cluster } = this.pd;
@@ -117,7 +118,7 @@ export class Reweighting {
     return withStores({ ...cluster, nodes, regions: undefined }, holding);
   }
 
-  /** A store that has lost a part of its copies to the repair counts for the rest, in steps of a tenth. */
+  /** Returns the expected unavailable share. A partly repaired store counts by its remaining copies, in steps of a tenth. */
   private unavailableBy(cluster: Description, storeIndexes: readonly number[]): number {
     const tenthsOf = (storeIndex: number) =>
       Math.min(10, Math.ceil((10 * this.world.peersOn(storeIndex)) / (this.silent.get(storeIndex) || 1)));
@@ -139,7 +140,7 @@ export class Reweighting {
     return isLost(region, isGone) ? 'lost' : 'down';
   }
 
-  /** Adds a Region without a size on the failed stores, which stands for those that the sample lacks. */
+  /** Adds an empty Region on the failed stores, to represent the affected Regions that the sample lacks. */
   private addRare(
     strata: Strata,
     stratum: keyof Strata,
@@ -163,8 +164,8 @@ export class Reweighting {
   }
 
   /**
-   * Rounding leaves a few Regions of a sample on stores that share none in the cluster. Each of them gets the stores of a
-   * served Region of its class, so that it causes no outage.
+   * Fixes the few sampled Regions that rounding put on stores that share no Region in the cluster. Each takes the
+   * stores of a served Region of its class, so that it causes no outage.
    */
   private replaceStrays(strata: Strata): void {
     const { world } = this;
@@ -179,7 +180,7 @@ export class Reweighting {
     });
   }
 
-  /** Where the sample has an outage and the calculation has none, the sample's stays. */
+  /** Scales each group to its calculated share. If only the sample shows an outage, the sample's share is kept. */
   private weigh(strata: Strata, unavailable: number, lost: number): void {
     const shareIn = (ids: readonly number[], share: number) =>
       ids.length === 0 ? 0 : share > 0 ? share : this.shareOf(ids);
@@ -212,7 +213,7 @@ export class Reweighting {
   }
 }
 
-/** Of any class of data. */
+/** Returns the smallest number of voters of any class of data. */
 function fewestVoters({ classes }: Description): number {
   return Math.min(...classes.map(({ rules }) => voterCount(rules)));
 }

@@ -1,14 +1,14 @@
-/** Shares that change in steps over time. */
+/** Builds step functions of a share over time. */
 
 import { cached } from '../../base/collections/maps';
 
-/** From `tMs` on, until the next point. */
+/** A share that applies from `tMs` until the next point. */
 export interface SharePoint {
   readonly tMs: number;
   readonly share: number;
 }
 
-/** A share that counts from one moment up to another, which may be infinite. */
+/** A share that applies during an interval, whose end may be infinite. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
@@ -16,11 +16,11 @@ export interface Span {
 }
 
 /**
- * The share that is hit by any of several causes, with a point at 0 and at each change. The spans of one
- * cause add up; different causes hit independently.
+ * Returns the share that is affected by any of several causes, with a point at 0 and at each change. The spans of one
+ * cause add up, and different causes are independent.
  */
 export function shareCurve(causes: readonly (readonly Span[])[]): SharePoint[] {
-  // Many spans begin and end at the same moments: only the moments are sorted.
+  // Many spans begin and end at the same times, so sort only the distinct times.
   const changes = new Map<number, { readonly cause: number; readonly by: number }[]>();
   const change = (tMs: number, cause: number, by: number) => {
     if (Number.isFinite(tMs)) cached(changes, Math.round(tMs), () => []).push({ cause, by });
@@ -44,7 +44,7 @@ export function shareCurve(causes: readonly (readonly Span[])[]): SharePoint[] {
   return points;
 }
 
-/** The value at a moment; 0 before the first point. */
+/** Returns the share at a given time, or 0 before the first point. */
 export function shareAt(points: readonly SharePoint[], atMs: number): number {
   return points.findLast(({ tMs }) => tMs <= atMs)?.share ?? 0;
 }
@@ -52,7 +52,7 @@ export function shareAt(points: readonly SharePoint[], atMs: number): number {
 const stepsOfAFall = 80;
 const pauseMs = 10_000;
 
-/** Few enough points for a reader: every rise, every level that lasts, and a fall in some dozen steps. */
+/** Reduces a curve for display. Keeps every rise and every lasting level, and a few dozen steps of a fall. */
 export function thinned(points: readonly SharePoint[]): SharePoint[] {
   const step = points.reduce((peak, { share }) => Math.max(peak, share), 0) / stepsOfAFall;
   let shown = 0;

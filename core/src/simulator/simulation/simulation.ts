@@ -1,4 +1,7 @@
-/** A script on virtual time: its steps begin, PD works between them, and the clock jumps where nothing happens. */
+/**
+ * Runs a script in virtual time: starts its steps, lets PD work between them, and skips periods in which nothing
+ * happens.
+ */
 
 import { type Layout, sampleSize } from '../pd/layout/regions';
 import type { Sample } from './curve';
@@ -12,32 +15,32 @@ import type { Script } from './script/script';
 import { type Progress, Stage } from './stage';
 
 export interface SimulationRun {
-  /** As the play has left it. */
+  /** The final state of the simulation. */
   readonly stage: Stage;
-  /** One for each operation of the script. */
+  /** The progress of each operation of the script. */
   readonly operations: readonly Progress[];
   readonly probes: Probes;
   readonly curve: readonly Sample[];
   readonly horizonMs: number;
-  /** The time was up while something was still going on. */
+  /** True if the time ran out while something was still in progress. */
   readonly isCutShort: boolean;
 }
 
 /**
- * How many Regions are simulated for a script. Each stands for several where the cluster has more. A dump gets the
- * largest sample: its Regions are picked, not balanced, so few would make even stores look uneven.
+ * Returns the number of Regions to simulate for a script; each may represent several. A dump gets the largest sample,
+ * because its Regions are picked and not balanced, so a small sample would make even stores look uneven.
  */
 export function simulatedRegions({ start, cluster, writing }: Script): number {
   const stores = cluster.stores.length;
   if (start.regions?.isWhole !== true) return sampleSize(stores);
-  // With writes, each step goes over all Regions.
+  // Use fewer Regions with writes, because each step then iterates over all of them.
   return writing === undefined ? sampleSize(Number.POSITIVE_INFINITY) : sampleSize(Math.max(128, stores));
 }
 
-/** After the last event nothing happens any more: this much is still shown. */
+/** The time that is still shown after the last event. */
 const quietMs = 10 * 60_000;
 
-/** Plays up to `mostMs` at most, in steps of some milliseconds; each tells the share of the play that is done. */
+/** Simulates a script for at most `mostMs`. Yields the completed fraction every few milliseconds. */
 export function* runningSimulation(
   script: Script,
   layout: Layout,
@@ -55,7 +58,7 @@ export function* runningSimulation(
   if (writing !== undefined) queue.start(levellingHotSpots(stage, writing));
   if (writing !== undefined && script.steps[0]?.atMs !== 0) stage.update();
   let untilMs = mostMs;
-  // Writes may go on after all else is over. Without `until`, the end is known only then.
+  // Writes may continue after everything else has ended. Without `until`, the end is known only then.
   let endMs = script.untilMs;
   let isQuiet = false;
   for (;;) {
@@ -91,7 +94,7 @@ export function* runningSimulation(
   return { stage, operations, probes, curve: stage.ledger.finish(), horizonMs, isCutShort };
 }
 
-/** When the last election and the last copy that are under way will be done. */
+/** Returns the time at which the last running election and the last running copy will be done. */
 function settledMs({ gaps, ledger, nowMs }: Stage): number {
   return gaps.all.reduce(
     (last, { toMs }) => (Number.isFinite(toMs) ? Math.max(last, toMs) : last),
@@ -99,7 +102,7 @@ function settledMs({ gaps, ledger, nowMs }: Stage): number {
   );
 }
 
-/** Begins each step at its time. */
+/** Starts each step at its time. */
 function* directing(stage: Stage, operations: readonly Progress[], onBegin: () => void): Process {
   let last: Progress | undefined;
   for (const step of stage.script.steps) {
@@ -118,7 +121,7 @@ function* directing(stage: Stage, operations: readonly Progress[], onBegin: () =
   }
 }
 
-/** What dumps show to be under way goes on: repairs, and stores that give their copies away. */
+/** Continues the work that the dumps show in progress: repairs, and the draining of stores. */
 function resumeDumped(stage: Stage, layout: Layout): void {
   const { pd, world } = stage;
   const { stores } = pd.cluster;
@@ -128,7 +131,7 @@ function resumeDumped(stage: Stage, layout: Layout): void {
   for (const silentMs of new Set(silences)) stage.queue.start(givingUp(stage, -silentMs, () => false));
 }
 
-/** Progress that never falls: each step of the script has an equal part. */
+/** A progress value that never decreases. Each step of the script has an equal part. */
 class Meter {
   share = 0;
   private begun = 0;
@@ -140,13 +143,16 @@ class Meter {
     this.reach(0);
   }
 
-  /** With writes, the share of the time that has passed. */
+  /** Advances to `part` of the total time, for a simulation with writes. */
   pass(part: number): number {
     this.share = Math.max(this.share, part);
     return this.share;
   }
 
-  /** `part` of PD's work after the last step. The elections before it take a third, measured on 1,000 stores. */
+  /**
+   * Advances to `part` of PD's work after the latest step. The elections before it take a third, measured on 1,000
+   * stores.
+   */
   reach(part: number): number {
     this.share = Math.max(this.share, (this.begun - 0.7 + 0.65 * part) / Math.max(1, this.steps));
     return this.share;

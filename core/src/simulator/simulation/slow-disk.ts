@@ -1,4 +1,4 @@
-/** A slow disk: TiKV's slow score rises and falls, and PD's evict-slow-store answers. */
+/** Simulates a slow disk: TiKV's slow score rises and falls, and PD's evict-slow-store reacts. */
 import { slowScoreRisesMs } from '../../engines/elections/hang';
 import {
   defaultEvictSlowStore,
@@ -16,22 +16,22 @@ import type { Stage } from './stage';
 /** A slow score falls back from 100 within this time. Source: tikv/tikv slow_score.rs. */
 const slowScoreFallsMs = 300_000;
 
-/** Whether a write takes longer than TiKV's `inspect-interval`. */
+/** Returns true if the failure makes a write take at least TiKV's `inspect-interval`. */
 export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
   return how.kind === 'slowDisk' && how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs;
 }
 
-/** PD takes the leaders off one slow store, and off none where there are more. */
+/** Simulates one store's slow disk. PD evicts its leaders only if it is the only slow store. */
 export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
   const { requests, raftstore } = pd.cluster;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
   const evicted = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
-  // The process of an earlier failure has evicted this store, and sees it through.
+  // The process of an earlier failure may already have evicted this store, and then handles it to the end.
   const isTaken = () => world.place(evicted()?.id ?? 0) === storeIndex;
   let state = firstEvictSlowStore;
-  // The view's own clock stands still.
+  // The clock of PD's view is fixed, so pass the simulation's time.
   const step = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
   const isCaptured = () =>
     pd.isWorking &&
@@ -46,7 +46,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
   yield { ...stage.after(slowScoreRisesMs(requests.inspectMs)), until: isFast };
   if (isFast() || isTaken()) return;
   world.change(storeIndex, { slowScore: 100 });
-  // PD learns of it with the next heartbeat, on average after half an interval.
+  // PD learns the score from the next heartbeat, on average after half an interval.
   yield stage.after(raftstore.storeHeartbeatMs / 2);
   yield { until: () => isFast() || isTaken() || isCaptured() };
   if (isTaken()) return;

@@ -1,4 +1,4 @@
-/** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
+/** Holds the state of a simulation: the cluster, PD, the active failures, and the record of what happened. */
 
 import { type RandomStream, randomStream } from '../../base/random';
 import type { Loss } from '../../engines/elections/questions';
@@ -29,15 +29,15 @@ import { type ExpectedOutage, Reweighting } from './reweighting';
 import { nodesIn, type Operation, type Script, type Step, silences } from './script/script';
 import { WriteSteps } from './writing';
 
-/** The cluster from one change to the next. Answers are made from these records, after the play. */
+/** The state of the cluster from one change to the next. Answers are computed from these records after the simulation. */
 export interface Period extends Outage, Hindrance {
   readonly tMs: number;
-  /** The nodes of the cluster, and those of them that answer. */
+  /** The nodes of the cluster (`members`), and those of them that respond (`serving`). */
   readonly members: readonly Node[];
   readonly serving: readonly Node[];
   readonly domains: readonly FailedDomain[];
   readonly service: Service;
-  /** Share of TiFlash's Regions that it cannot read. */
+  /** The share of TiFlash's Regions that TiFlash cannot read. */
   readonly noColumns: number;
   /** The simulated Regions without a quorum. */
   readonly offline: readonly Region[];
@@ -62,11 +62,11 @@ export interface SimulatedEvent {
     | 'restarted'
     | 'tombstone';
   readonly subject: string;
-  /** The step that led to it. */
+  /** The step that caused the event. */
   readonly step: Step;
 }
 
-/** How far an operation has come. */
+/** The progress of an operation. */
 export interface Progress {
   readonly operation: Operation;
   startsMs: number | undefined;
@@ -79,29 +79,29 @@ export interface Progress {
     | 'last-pd'
     | 'unreachable'
     | undefined;
-  /** Played copies that were moved for it, and played leaders. */
+  /** The simulated copies that moved for the operation, and the number of simulated leaders. */
   readonly moves: Done[];
   leaders: number;
-  /** What the moves waited for most. */
+  /** The limit that delayed the moves most. */
   limit: Limit | undefined;
   /** Stores that were restarted with leaders on them. */
   readonly timedOut: Node[];
-  /** A node that is down, and that a restart waits for or cannot reach. Of a recovery: the store that stops it. */
+  /** A down node that a restart waits for or cannot reach. For a recovery, the store that blocks it. */
   waitsFor: Node | undefined;
-  /** The largest share of a TiKV disk in use at its end. */
+  /** The used share of the fullest TiKV disk at the end of the operation. */
   fill: number | undefined;
 }
 
-/** `recovery-timeout` and `no-pd` can also end a recovery that has started. */
+/** The reason why a recovery is refused. `recovery-timeout` and `no-pd` can also end one that has started. */
 export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
 
 /** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
 export interface Recovery {
   readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
   isRunning: boolean;
-  /** Regions that go on from a copy that may lack confirmed writes. */
+  /** The share of Regions that continue from a copy that may lack confirmed writes. */
   forced: number;
-  /** Regions without any copy, which are created anew. */
+  /** The share of Regions without any copy, which are recreated empty. */
   emptied: number;
 }
 
@@ -116,15 +116,15 @@ export class Stage {
   readonly happenings: SimulatedEvent[] = [];
   /** The unsafe recoveries that PD has accepted. */
   readonly recoveries = new Map<Step, Recovery>();
-  /** Only where data is written. */
+  /** Undefined unless writes are simulated. */
   readonly writing: WriteSteps | undefined;
-  /** Only with DR auto-sync. */
+  /** Undefined unless the cluster uses DR auto-sync. */
   readonly replication: Replication | undefined;
   /** Nodes that have joined and not left. */
   readonly members: Set<Node>;
-  /** By place. */
+  /** The initial figures of each store, by store index. */
   readonly before: readonly Moment[];
-  /** Stores that a dump shows down, and that the script does not fail itself. */
+  /** The stores that a dump shows as down, and that the script does not fail itself. */
   private readonly downBefore: ReadonlySet<Node>;
   private readonly places: ReadonlyMap<Node, number>;
   private readonly random: RandomStream;
@@ -147,7 +147,7 @@ export class Stage {
     );
     for (const [node, storeIndex] of this.places) {
       if (!this.members.has(node)) this.world.change(storeIndex, { nodeState: 'Removed' });
-      // A dump from after the failure shows the store down already: the play begins before it.
+      // A dump taken after the failure shows the store as down, but the simulation begins before the failure.
       if (failing.has(node)) this.world.switch(storeIndex, true);
     }
     this.downBefore = new Set(
@@ -173,12 +173,12 @@ export class Stage {
     return { atMs: this.nowMs + ms };
   }
 
-  /** Of a store in the description; undefined for nodes that hold no Regions. */
+  /** Returns a store's index in the description, or undefined for a node that holds no Regions. */
   storeIndexOf(node: Node): number | undefined {
     return this.places.get(node);
   }
 
-  /** The stores among some nodes. */
+  /** Returns the stores among `nodes`, each with its index. */
   storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly place: number }[] {
     return [...nodes].flatMap((node) => {
       const storeIndex = this.places.get(node);
@@ -194,7 +194,7 @@ export class Stage {
     this.happenings.push({ tMs, what, subject, step });
   }
 
-  /** Faults, members or leaders have changed: Regions elect, and a new scene begins. `loss`: how leaders were lost. */
+  /** Runs elections and starts a new period, after faults, members or leaders changed. `loss` is how leaders were lost. */
   update(loss: Loss = 'silence'): void {
     const { world, pd, faults, nowMs } = this;
     this.writing?.beforeEvent();
@@ -248,13 +248,13 @@ export class Stage {
       pd.pace.setDown(storeIndex, !isUp);
       pd.reconsiderLeaders();
       if (isUp) pd.patrol.retry();
-      // Until then at the latest PD takes the store to be up, and what it sends there fails.
+      // PD may consider the store up until it is disconnected, and operators that use it fail until then.
       else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
     }
     world.hear();
   }
 
-  /** A crash takes the disk along, unless the script brings the node back. */
+  /** Returns the nodes whose disks are lost. A crash destroys the disk, unless the script brings the node back. */
   private goneForGood(): ReadonlySet<Node> {
     const { steps } = this.script;
     const crashed = this.faults.lasting.flatMap(({ failure, nodes, isPlanned }) => {

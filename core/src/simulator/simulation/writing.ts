@@ -1,4 +1,4 @@
-/** Writes on the stage: they follow its failures, and PD and the record follow them. */
+/** Connects the writes to the simulation: writes react to failures, and PD and the records react to writes. */
 
 import type { Node } from '../../model/description/nodes';
 import { type Service, stopsService } from '../../model/results/service';
@@ -15,7 +15,7 @@ import type { Pd } from './pd';
 import type { Replication } from './replication';
 import type { Script } from './script/script';
 
-/** What writes need of the stage that owns them. */
+/** The part of `Stage` that writes need. */
 interface Surroundings {
   readonly script: Script;
   readonly pd: Pd;
@@ -34,21 +34,21 @@ interface Surroundings {
   update(): void;
 }
 
-/** Points of a series. Every event has one, and a scenario has at most 200. */
+/** The most points in a series. Every event has a point, and a scenario has at most 200 events. */
 const pointsMost = 500;
 
-/** A search for moves is costly, so a store is tried again once it has changed by one of these shares of its bytes. */
+/** Searching for moves is expensive, so PD retries a store only after it changes by this share of its used or free bytes. */
 const noticeable = { ofUsed: 0.1, ofFree: 0.02 };
 
 export class WriteSteps {
   /** The nodes whose disks the writes have filled. */
   readonly full = new Set<Node>();
-  /** Counts the changes after which other Regions may be hot. */
+  /** A counter of the changes after which different Regions may be hot. */
   changes = 0;
   private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
   /** The times that expectations name. */
   private readonly asked: ReadonlySet<unknown>;
-  /** By place: the bytes with which PD last tried a store. */
+  /** For each store index, the used bytes when PD last tried to balance it. */
   private readonly balancedBytes: number[];
   private addedBytes = 0;
   private isStale = true;
@@ -63,20 +63,20 @@ export class WriteSteps {
     this.balancedBytes = stage.before.map(({ usedBytes }) => usedBytes);
     pd.listeners.add((_, done, isRepair) => {
       writes.noteMove(done);
-      // A store that balancing has just chosen as a target has nothing to give.
+      // A store that balancing has just chosen as a target need not be tried as a source.
       if (!isRepair && done.target >= 0)
         this.balancedBytes[done.target] =
           (this.balancedBytes[done.target] ?? 0) + stage.world.bytesOf([done]);
     });
     writes.pieces.listeners.push((parent, child) => {
       const lacks = ledger.inherit(child.id, parent.id);
-      // Whatever PD has yet to do for a Region, it has to do for both parts.
+      // PD's pending work for a Region applies to both parts of a split.
       if (lacks || !pd.patrol.isIdle) pd.patrol.enlist([child.id]);
       if (child.share > 0 && child.regions < 2) this.changes++;
     });
   }
 
-  /** Lets the writes land up to now. To be called before anything changes that they depend on. */
+  /** Applies the writes up to now. Call it before any change that the writes depend on. */
   advance(): void {
     const { pd, ledger } = this.stage;
     this.isStale = true;
@@ -85,7 +85,10 @@ export class WriteSteps {
     pd.rebalance(this.unevenStores());
   }
 
-  /** The ids of the stores that have grown noticeably since PD last tried them, and of all where space has returned. */
+  /**
+   * Returns the ids of the stores that grew noticeably since PD last tried them, or of all stores if space was
+   * reclaimed.
+   */
   private unevenStores(): number[] {
     const { world } = this.stage;
     const isFreed = this.writes.garbage.addedBytes < this.addedBytes;
@@ -102,14 +105,14 @@ export class WriteSteps {
     return (hasShrunk ? world.now.stores : grown).map(({ id }) => id);
   }
 
-  /** The same before an event, which gets a point in the series. */
+  /** Applies the writes up to an event, and adds a point for that event to the series. */
   beforeEvent(): void {
     this.advance();
     this.isEvent = true;
     this.changes++;
   }
 
-  /** Works out the flows where a step is due or something has changed. `untilMs`: the end, where it is known. */
+  /** Recomputes the flows if a step is due or something has changed. `untilMs` is the end of the simulation, if known. */
   step(untilMs: number | undefined): void {
     const { stage, writes } = this;
     const { nowMs } = stage;
@@ -135,7 +138,7 @@ export class WriteSteps {
     stage.world.hear();
   }
 
-  /** At the end of the simulation. Where there are too many points, those at the script's events stay. */
+  /** Returns the series at the end of the simulation. If it must be thinned, the points at the script's events are kept. */
   series(): SeriesPoint[] {
     const { stage, writes } = this;
     const { flows } = writes;
@@ -145,7 +148,7 @@ export class WriteSteps {
     return all.filter(({ tMs }, at) => kept.has(tMs) || at % every === 0);
   }
 
-  /** TiKV hands the leaders of a full store to stores that can write. */
+  /** Transfers the leaders of stores that have become full to writable stores, as TiKV does. */
   private followDisks(): void {
     const { stage, full } = this;
     const { world, pd } = stage;

@@ -1,4 +1,4 @@
-/** The events of a scenario that change data, read against the plan's tables. */
+/** Resolves the scenario events that change data against the plan's tables. */
 
 import { nearestWords } from '../../../base/collections/nearest-words';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -14,13 +14,13 @@ const messages = {
   dropped: tr('{table} has been dropped by this time. Move the event before the drop.'),
 };
 
-/** The change, the key that the event lacks, or what is wrong with its table. */
+/** The change, or the key that the event lacks, or a problem with its table. */
 export type ReadChange =
   | DataChange
   | { readonly lacks: string }
   | { readonly at: Place; readonly problem: Message };
 
-/** Undefined for an event that changes no data. `dropped`: the tables that are gone; a drop adds its own. */
+/** Returns an event's data change, or undefined if it has none. `dropped` has the dropped tables; a drop adds to it. */
 export function dataChangeOf(
   event: DoEvent,
   { demand }: Description,
@@ -58,14 +58,14 @@ export function dataChangeOf(
   return { kind: action, table };
 }
 
-/** Why the plan's writes cannot be simulated; undefined where they can. */
+/** Returns the reason why the plan's writes cannot be simulated, or undefined if they can. */
 export function noPlannedWrites({ demand }: Description): Message | undefined {
   const { plan, workload } = demand.subject;
   const hasWrites = workload.knowsQueries || (plan?.workload.growth ?? plan?.observed.ingest) !== undefined;
   return hasWrites ? undefined : message(messages.noWrites);
 }
 
-/** Letter case does not matter, and the database may be left out where only one has such a table. */
+/** Finds a table by name, ignoring case. The database may be omitted if only one database has such a table. */
 function tableNamed(name: string, names: readonly string[]): string | undefined {
   const wanted = name.toLowerCase();
   const [short, other] = names.filter((one) => one.toLowerCase().endsWith(`.${wanted}`));

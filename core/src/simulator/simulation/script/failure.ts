@@ -1,4 +1,4 @@
-/** One failure as a step, and as the script that `simulate --fail` plays. */
+/** Builds the step of one failure, and the script that `simulate --fail` runs. */
 
 import { majority } from '../../../base/facts/majority';
 import { message, tr } from '../../../base/messages/message';
@@ -45,20 +45,20 @@ const messages = {
   ),
 };
 
-/** One failure to be played. Times in ms from the failure. */
+/** One failure to simulate. Times are in ms from the failure. */
 export interface OneFailure {
   /** Failure domains as the user writes them: `zone=z3`, `machine=10.0.0.1,pd=pd-2`. */
   readonly fail: string;
-  /** A crash where it is absent. */
+  /** The kind of failure. The default is a crash. */
   readonly how?: (typeof failureWords)[number];
   readonly healsMs?: number;
   readonly untilMs?: number;
-  /** The plan's writes and growth go on. `fail` may then be empty. */
+  /** True if the plan's writes and growth are simulated. `fail` may then be empty. */
   readonly writes?: boolean;
   readonly seed: number;
 }
 
-/** The short form of a scenario with one failure, and perhaps its end. */
+/** Returns the script of a single failure and, optionally, its end. */
 export function failureScript(cluster: Description, asked: OneFailure): Result<Script> {
   const { fail, how = 'crash', healsMs, untilMs, seed } = asked;
   const problem = asked.writes === true ? noPlannedWrites(cluster) : undefined;
@@ -79,7 +79,7 @@ export function failureScript(cluster: Description, asked: OneFailure): Result<S
   };
 }
 
-/** The failure of `subject` at time 0; or which name in it the cluster does not have. */
+/** Returns the failure of `subject` at time 0, or a problem such as a name that the cluster does not have. */
 export function failureStep(places: Layout, subject: string, how: FailureMode): Result<Failure> {
   const known = stepBy((text) => resolveFailure(places, text), places, subject, how);
   if (!known.ok || !known.result.domains.some(({ perhaps }) => guessedMachines(perhaps).length > 0))
@@ -111,7 +111,7 @@ function stepBy(resolve: Resolver, places: Layout, subject: string, how: Failure
   const hasBucket = found.result.some(isBucket);
   const hasSides = how.kind === 'partition' && (how.from ?? how.to) !== undefined;
   if (hasBucket && (!silences(step) || hasSides)) return wholeBucket;
-  // The nodes cannot tell why S3 does not answer.
+  // The nodes cannot distinguish why S3 does not respond, so every mode is a crash.
   if (found.result.every(isBucket)) return { ok: true, result: { ...step, how: modes.crash } };
   if (
     (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
@@ -151,7 +151,7 @@ function partition(
     ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);
   if (nodes.some(isThird))
     return { ok: true, result: { ...step, domains: [...one, ...other], cut: { from, to } } };
-  // Nothing is served without timestamps, so the side with PD's majority goes on, if it has stores.
+  // Nothing is served without timestamps, so the side with PD's majority continues, provided that it has stores.
   const members = nodes.filter(({ role }) => role === 'pd');
   const goesOn =
     members.filter((member) => from.has(member)).length >= majority(members.length) &&

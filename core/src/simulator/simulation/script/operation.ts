@@ -1,4 +1,4 @@
-/** A usual operation as a script, for those who have no scenario file. */
+/** Builds the script of a common operation, for users without a scenario file. */
 
 import type { Result } from '../../../base/result';
 import type { Description } from '../../../model/description/describe';
@@ -7,12 +7,12 @@ import { nodesIn, type Operation, type Script } from './script';
 
 export interface OneOperation {
   readonly operation: 'restart' | 'scaleIn';
-  /** Its address; without one, all TiKV. */
+  /** The store's address. If it is absent, the operation applies to all TiKV stores. */
   readonly store?: string;
   readonly seed: number;
 }
 
-/** The short form of a scenario with one `do` event. */
+/** Returns the script of a scenario with a single `do` event. */
 export function operationScript(
   cluster: Description,
   { operation, store, seed }: OneOperation,

@@ -1,4 +1,4 @@
-/** A scenario read against its cluster: the script, and what cannot be played. `check` and `simulate` both come here. */
+/** Resolves a scenario against its cluster into a script and findings. Both `check` and `simulate` use it. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -40,24 +40,24 @@ const messages = {
   nothingNew: tr('{file} has no node that the cluster lacks.'),
 };
 
-/** A file that a scenario scales out by or applies. */
+/** A topology file that a scenario's `scaleOut` or `apply` names. */
 export interface Target {
-  /** The whole cluster as the file would leave it. */
+  /** The whole cluster after the file is applied. */
   readonly cluster: Description;
   /** The ids of the nodes that the file itself lists. */
   readonly listed: ReadonlySet<string>;
 }
 
 export interface Surroundings {
-  /** By the name that the scenario gives. */
+  /** The targets, keyed by the file name in the scenario. */
   readonly targets: ReadonlyMap<string, Target>;
-  /** From 0. */
+  /** Returns the zero-based line of a place. */
   readonly lineOf: (place: Place) => number;
-  /** As if the scenario had `writes: plan`. */
+  /** True to act as if the scenario had `writes: plan`. */
   readonly writes?: boolean;
 }
 
-/** The script is not to be played where a finding is an error. */
+/** Returns the script of a scenario and its findings. The script must not be run if a finding is an error. */
 export function scenarioScript(
   scenario: Scenario,
   described: Description,
@@ -114,7 +114,7 @@ export function scenarioScript(
   return { script, findings: walk.findings };
 }
 
-/** Whether the events or the expectations need the data to be simulated, and not only the Regions. */
+/** Returns true if the events or the expectations need the data to be simulated, and not only the Regions. */
 function isAboutData({ events, expectations }: Scenario): boolean {
   const isOfData = ({ action, config }: DoEvent) =>
     ['write', 'delete', 'drop', 'split', 'recover'].includes(action) ||
@@ -125,10 +125,10 @@ function isAboutData({ events, expectations }: Scenario): boolean {
   );
 }
 
-/** Goes through the events in order, and keeps track of which nodes are there and which have failed. */
+/** Converts the events to steps in order, and tracks which nodes exist and which have failed. */
 class Walk {
   readonly findings: Finding[] = [];
-  /** All that have joined so far; one that was scaled in may still be leaving. */
+  /** All nodes that have joined so far, including those that were scaled in and may still be leaving. */
   private readonly joined: Set<Node>;
   private readonly scaledIn = new Set<Node>();
   private readonly failed = new Set<Node>();
@@ -161,7 +161,7 @@ class Walk {
     return failure.result;
   }
 
-  /** Ids of nodes or failure domains, with commas between. None, and a finding, where one is unknown. */
+  /** Resolves a comma-separated list of node ids or failure domains. If one is unknown, reports it and returns no nodes. */
   nodesOf(text: string, at: Place): Node[] {
     const { places } = this;
     const nodes: Node[] = [];
@@ -254,7 +254,7 @@ class Walk {
     return { ...plain, leaves: nodes };
   }
 
-  /** Of a domain, only the stores count. */
+  /** Returns a recovery of the stores among `named`. Other nodes of a domain are ignored. */
   private recover(plain: Operation, named: readonly Node[], at: Place): Operation {
     const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
     if (named.length > 0 && nodes.length === 0)
@@ -303,7 +303,7 @@ class Walk {
     };
   }
 
-  /** Another version restarts these nodes, in TiUP's order. */
+  /** Returns the nodes that a change of version restarts, in TiUP's order, and records the new version. */
   private upgraded({ version, isVersionAssumed }: Description, nodes: readonly Node[]): Node[] {
     if (isVersionAssumed || version === this.settings.version) return [];
     this.settings = { ...this.settings, version };

@@ -1,4 +1,4 @@
-/** What is to be played, with every name resolved. Times are in ms from the first step. */
+/** Defines a script: the steps of a simulation, with every name resolved. Times are in ms from the first step. */
 
 import type { Action, Expectation, FailureMode } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
@@ -9,50 +9,50 @@ import type { Writing } from '../../writes/writes';
 export interface Script {
   /** The cluster before the first step. */
   readonly start: Description;
-  /** The same with all nodes that join later, after its own. */
+  /** The cluster of `start`, followed by all nodes that join later. */
   readonly cluster: Description;
-  /** In the order of their times. */
+  /** The steps in chronological order. */
   readonly steps: readonly Step[];
-  /** Without it the play ends when nothing happens any more. */
+  /** The end time. If undefined, the simulation ends when nothing happens any more. */
   readonly untilMs: number | undefined;
   readonly expectations: readonly ScriptExpectation[];
   readonly seed: number;
-  /** Present where data is written, deleted or recovered. */
+  /** Present if data is written, deleted or recovered. */
   readonly writing?: Writing;
-  /** The scenario file, and the time that it gives to the first step. */
+  /** The scenario file, and the time of the first step in that file. */
   readonly file?: { readonly path: string; readonly firstMs: number };
 }
 
 export type Step = Failure | Heal | Operation;
 
 interface Timed {
-  /** `next`: as soon as the operation before it has ended; never where that does not. */
+  /** The start time. `next` means as soon as the previous operation has ended, and never if it does not end. */
   readonly atMs: number | 'next';
-  /** As the user wrote it. */
+  /** The target of the step, as the user wrote it. */
   readonly subject: string;
-  /** In the scenario file, from 0. */
+  /** The zero-based line in the scenario file. */
   readonly line?: number;
 }
 
 export interface Failure extends Timed {
   readonly kind: 'fail';
-  /** Of a partition that splits the cluster in two: the side without PD's majority. */
+  /** The failed domains. For a partition that splits the cluster in two, the side without PD's majority. */
   readonly domains: readonly FailedDomain[];
   readonly how: FailureMode;
-  /** The nodes that `subject` names; a heal of one of them ends a partition. */
+  /** The nodes that `subject` names. Healing one of them ends a partition. */
   readonly named: readonly Node[];
-  /** A partition that leaves both sides connected to a third. */
+  /** The two sides of a partition, if both remain connected to a third part of the cluster. */
   readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> } | undefined;
-  /** Behind a one-way partition: the nodes still send, and hear nothing. */
+  /** True behind a one-way partition, where the nodes still send but receive nothing. */
   readonly isDeaf?: boolean | undefined;
-  /** What differs if machines are in the zones of their subnets. Absent where the failure involves no such guess. */
+  /** The fields that differ if machines are in the zones of their subnets. Absent if no guessed zone is involved. */
   readonly likely?: Pick<Failure, 'domains' | 'named' | 'cut' | 'isDeaf'>;
 }
 
 export interface Heal extends Timed {
   readonly kind: 'heal';
   readonly nodes: readonly Node[];
-  /** S3 is back too. */
+  /** True if S3 comes back too. */
   readonly hasBucket?: boolean;
 }
 
@@ -61,18 +61,18 @@ export interface Operation extends Timed {
   readonly what: Action;
   readonly joins: readonly Node[];
   readonly leaves: readonly Node[];
-  /** Those that are restarted, also by an upgrade, whose leaders are evicted, or that a recovery gives up. */
+  /** The nodes that are restarted or upgraded, whose leaders are evicted, or that a recovery removes. */
   readonly nodes: readonly Node[];
   /** PD's settings and rules, and the labels and disks of the stores, from now on. */
   readonly settings?: Description;
   readonly data?: DataChange;
-  /** The next step does not wait until new stores are filled. */
+  /** True if the next step does not wait until new stores are filled. */
   readonly endsAtOnce?: boolean;
-  /** `store limit all` also limits the stores that are leaving. */
+  /** True for `store limit all`, which also limits the stores that are leaving. */
   readonly limitsAll?: boolean;
 }
 
-/** Tables go by the plan's names. */
+/** A change of data. Tables are identified by their names in the plan. */
 export type DataChange =
   | {
       readonly kind: 'write';
@@ -90,20 +90,20 @@ export interface ScriptExpectation extends Omit<Expectation, 'place' | 'store'> 
   readonly stores: readonly Node[];
 }
 
-/** The nodes of some domains, each once. */
+/** Returns the nodes of the domains, without duplicates. */
 export function nodesIn(domains: readonly FailedDomain[]): Node[] {
   return [...new Set(domains.flatMap(({ nodes }) => nodes))];
 }
 
-/** Whether the rest of the cluster hears nothing from the failed nodes. */
+/** Returns true if the rest of the cluster receives nothing from the failed nodes. */
 export function silences({ how, cut }: Failure): boolean {
   return cut === undefined && ['crash', 'power', 'hang', 'pause', 'partition'].includes(how.kind);
 }
 
-/** How far a script can be simulated, in days. */
+/** Returns the longest duration for which a script can be simulated, in days. */
 export function daysMost({ writing }: Pick<Script, 'writing'>): number {
   return writing === undefined ? 30 : 3653;
 }
 
-/** Where the plan's writes go on and nothing else happens, a year is simulated unless the user says otherwise. */
+/** The default duration, one year, of a simulation that has only the plan's writes. */
 export const usualGrowthMs = 365 * 86_400_000;
