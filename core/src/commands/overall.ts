@@ -2,7 +2,7 @@
 
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type ObjectiveJudgement } from '../answers/objectives/objectives';
-import { glanceAtSize } from '../answers/size/glance';
+import { quickSize } from '../answers/size/quick-size';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -71,7 +71,7 @@ export function* judgingParts(
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
-  const capacity = capacityVerdict(cluster, glanceAtSize(cluster, options), language);
+  const capacity = capacityVerdict(cluster, quickSize(cluster, options), language);
   const judged = yield* judgingObjectives(cluster, 0, { depth });
   return {
     survival,

@@ -54,7 +54,7 @@ export type {
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
-export type { Figure, LimitCurve, SizeGlance, SizeResult } from './results/size-result';
+export type { Figure, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
 export { isWorse, trouble, verdictOf } from './results/verdict';

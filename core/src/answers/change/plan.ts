@@ -22,9 +22,9 @@ import { duringOutage, impossible } from './impossible';
 import type { Checker } from './judge/files';
 import { noOrder, passingRisk } from './judge/passing';
 import { stateJudge } from './judge/state';
+import { judgeSimulation } from './judge-simulation';
 import { writingSteps } from './order';
 import { changeOutcome } from './outcome';
-import { judgePlay } from './play';
 import { prove } from './proof';
 import { rollbackResult, withRollback } from './rollback/result';
 import { planRollback } from './rollback/rollback';
@@ -86,7 +86,7 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
       ? yield* runningScript(script, horizonMs)
       : undefined;
   if (played?.ok === false) return played;
-  if (played !== undefined) judgePlay(book, played.result);
+  if (played !== undefined) judgeSimulation(book, played.result);
   const result = withOutageFirst(resultOf(book, played?.result, request), sides.today.description);
   return { ok: true, result: rendered(result, request.language) };
 }

@@ -15,7 +15,7 @@ import type { Progress } from '../../simulator/simulation/stage';
 import { type Access, type Command, commandLines } from '../actions/action';
 import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
-import { bottleneckOf, standingAlone } from '../simulate/operations';
+import { bottleneckOf, trimmedLimit } from '../simulate/operations';
 import type { Draft, WrittenStep } from './runbook';
 
 const templates = {
@@ -56,7 +56,7 @@ export function stepResult(
     bottleneck:
       limit === undefined || kind.bottleneck !== undefined
         ? format(kind.bottleneck ?? templates.commands)
-        : standingAlone(limit),
+        : trimmedLimit(limit),
     effect: effectOf(draft, played, ending),
     ifSkipped: format(kind.ifSkipped),
     undo: paragraph([format(kind.undo), ...(kind.isFinal ? [] : destroys)]),

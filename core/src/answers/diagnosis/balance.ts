@@ -46,13 +46,13 @@ const messages = {
   leaders: trAs('after a number', 'leaders'),
 };
 
-export interface Evening {
+export interface BalanceSpec {
   readonly balance: Balance;
   /** The filters that keep a Region from being moved, in PD's order. */
   readonly regionFilters: readonly RegionFilter[];
 }
 
-export interface Evened {
+export interface BalanceExplanation {
   readonly isIdle: boolean;
   readonly sentence: Message;
 }
@@ -64,11 +64,11 @@ const notableSkew = 0.2;
  * Explains a scheduler's state from the stores' scores. If `regions` is an index, the answer also says what blocks
  * the Regions of the fullest store. Otherwise `regions` returns whether any Region placed by PD's rules could move.
  */
-export function evened(
+export function explainBalance(
   explainer: Explainer,
-  { balance, regionFilters }: Evening,
+  { balance, regionFilters }: BalanceSpec,
   regions: RegionIndex | (() => boolean),
-): Evened {
+): BalanceExplanation {
   const { view, storeById } = explainer.cluster;
   const use = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
   const filters = [storeStateFilter(use), specialUseFilter()];
@@ -124,7 +124,7 @@ export function evened(
     });
     return { isIdle: isHeld, sentence };
   }
-  const held = holdUp(explainer, regions, source, { balance, regionFilters });
+  const held = commonRefusal(explainer, regions, source, { balance, regionFilters });
   return { isIdle: true, sentence: message(messages.stuck, { ...args, ...held }) };
 }
 
@@ -141,11 +141,11 @@ function withCounts(sentence: Message, stores: readonly Store[], { resource }: B
 }
 
 /** Returns the most common reason why a store's Regions, or its leaders, cannot be moved. */
-function holdUp(
+function commonRefusal(
   explainer: Explainer,
   index: RegionIndex,
   { id }: Store,
-  { balance, regionFilters }: Evening,
+  { balance, regionFilters }: BalanceSpec,
 ) {
   const { view, levels } = explainer.cluster;
   const leads = balance.resource === 'leader';

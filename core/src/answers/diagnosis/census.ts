@@ -3,11 +3,11 @@ import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { RegionCounts } from '../../model/results/why-result';
 import { ruleName } from './messages/constraints';
-import { type Blocked, type Circumstances, type Want, wantOf } from './want';
+import { type Blocked, type Circumstances, type RegionNeed, regionNeedOf } from './want';
 
 export interface Judged {
   readonly region: Region;
-  readonly want: Want;
+  readonly want: RegionNeed;
 }
 
 /** A group of Regions that are blocked for the same reason. */
@@ -26,7 +26,7 @@ export interface Census {
 }
 
 /** The maximum size of the cache of Region signatures. In a large cluster nearly every Region has its own signature. */
-const looksMost = 100_000;
+const signaturesMost = 100_000;
 
 /** Yields each Region with what it needs from PD. The result is cached for Regions that look the same to PD. */
 export function* judged(
@@ -34,11 +34,11 @@ export function* judged(
   regions: Iterable<Region>,
   circumstances: Circumstances,
 ): Generator<Judged, void, undefined> {
-  const wants = new Map<string, Want>();
+  const wants = new Map<string, RegionNeed>();
   for (const region of regions) {
-    const looks = looksOf(view, region);
-    const want = wants.get(looks) ?? wantOf(view, region, circumstances);
-    if (wants.size >= looksMost) wants.clear();
+    const looks = signatureOf(view, region);
+    const want = wants.get(looks) ?? regionNeedOf(view, region, circumstances);
+    if (wants.size >= signaturesMost) wants.clear();
     wants.set(looks, want);
     yield { region, want };
   }
@@ -79,7 +79,7 @@ function isLost({ peers, downPeers }: Region): boolean {
   return peers.every((peer) => isLearner(peer) || peer.isWitness || down.has(peer.id));
 }
 
-function looksOf(view: ClusterView, region: Region): string {
+function signatureOf(view: ClusterView, region: Region): string {
   const peers = region.peers.map(({ id, storeId, role, isWitness }) => {
     const down = region.downPeers.some(({ peerId }) => peerId === id) ? 'd' : '';
     const lags = region.pendingPeers.includes(id) ? 'p' : '';

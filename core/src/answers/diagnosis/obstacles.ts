@@ -17,7 +17,7 @@ import { isSlow } from '../../engines/placement/store/state';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';
-import { standing } from './messages/reasons';
+import { plainReasons } from './messages/reasons';
 import { schedulerObstacles } from './scheduler-obstacles';
 import { meanRegionMib, stateOf } from './store-state';
 import type { Circumstances } from './want';
@@ -69,7 +69,7 @@ export function obstacles(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
   return [
-    ...(isHalted ? [obstacleOf('halted', standing.halted)] : []),
+    ...(isHalted ? [obstacleOf('halted', plainReasons.halted)] : []),
     ...(rules === undefined && hasTiflash(explainer) ? [obstacleOf('rules-off', messages.rulesOff)] : []),
     ...limitObstacles(view.config.schedule),
     ...mergeObstacles(explainer),

@@ -17,7 +17,7 @@ import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
 import { stateOf } from './store-state';
 import { triedSteps } from './tried';
-import { type Circumstances, type Want, wantOf } from './want';
+import { type Circumstances, type RegionNeed, regionNeedOf } from './want';
 
 const messages = {
   fulfilled: tr('fulfilled'),
@@ -34,7 +34,7 @@ export interface RegionAnswer {
   readonly why: Unrendered<RegionWhy>;
   readonly ok: boolean;
   readonly sentence: Wording;
-  readonly want: Want;
+  readonly want: RegionNeed;
 }
 
 /** Explains a Region. With `storeId`, it explains why PD does or does not choose that store for the next copy. */
@@ -47,7 +47,7 @@ export function whyRegion(
   const { view } = explainer.cluster;
   const explanation = explainRegion(view, region);
   const { fit, trace, waiting } = explanation;
-  const want = wantOf(view, region, circumstances);
+  const want = regionNeedOf(view, region, circumstances);
   const operators = want.what === 'helped' ? explanation.operators : [];
   const descriptions = operators.map(({ description }) => description);
   const choice =
@@ -75,7 +75,12 @@ function orphansOf(fit: RegionExplanation['fit']): readonly Peer[] {
   return fit === undefined || fit.ruleFits.length === 0 ? [] : fit.orphanPeers;
 }
 
-function verdictOf(explainer: Explainer, region: Region, want: Want, operators: readonly string[]): Message {
+function verdictOf(
+  explainer: Explainer,
+  region: Region,
+  want: RegionNeed,
+  operators: readonly string[],
+): Message {
   const name = explainer.region(region);
   switch (want.what) {
     case 'well':

@@ -11,7 +11,7 @@ import type { Description } from '../../model/description/describe';
 import type { World } from '../../simulator/pd/world';
 import { Explainer } from './explainer';
 import { reasonMessage } from './messages/reasons';
-import { type Blocked, type Reason, wantOf } from './want';
+import { type Blocked, type Reason, regionNeedOf } from './want';
 
 export interface Obstacle {
   readonly reason: string;
@@ -49,7 +49,7 @@ export function obstaclesOf(
   for (let at = 0; at < asked; at++) {
     const region = lacking[Math.floor(((at + 0.5) * lacking.length) / asked)];
     if (region === undefined) continue;
-    const want = wantOf(view, region, circumstances);
+    const want = regionNeedOf(view, region, circumstances);
     if (want.what !== 'blocked') continue;
     const reason = earlierNames[want.reason] ?? want.reason;
     const isOfTiflash = want.rule === undefined ? lacksOnlyTiflash(view, region) : isForTiflash(want.rule);

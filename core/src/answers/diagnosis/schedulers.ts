@@ -27,7 +27,7 @@ import {
 } from '../../engines/placement/schedulers/scheduling';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { SchedulerWhy } from '../../model/results/why-result';
-import { type Evening, evened } from './balance';
+import { type BalanceSpec, explainBalance } from './balance';
 import type { Explainer } from './explainer';
 import { touchedStores } from './messages/operators';
 import { meanRegionMib } from './store-state';
@@ -45,7 +45,7 @@ const messages = {
   unknownStores: tr('the stores that it was given'),
 };
 
-interface Balancer extends Evening {
+interface Balancer extends BalanceSpec {
   readonly limit: keyof ScheduleConfig;
   readonly key: string;
   readonly run: (round: Round) => readonly Operator[];
@@ -164,7 +164,11 @@ function balancerWhy(
   const isWhole = explainer.cluster.regions?.isWhole === true;
   const canMove = () =>
     placed === undefined || row.run(roundOf(explainer, new RegionIndex(sized(view, placed())))).length > 0;
-  const { isIdle, sentence } = evened(explainer, row, isWhole && index !== undefined ? index : canMove);
+  const { isIdle, sentence } = explainBalance(
+    explainer,
+    row,
+    isWhole && index !== undefined ? index : canMove,
+  );
   return { name, isIdle, sentence, moves: [] };
 }
 

@@ -36,7 +36,7 @@ export interface Blocked {
   readonly stores: readonly TargetVerdict[];
 }
 
-export type Want = { readonly what: 'well' } | { readonly what: 'helped' } | Blocked;
+export type RegionNeed = { readonly what: 'well' } | { readonly what: 'helped' } | Blocked;
 
 /** The facts about the cluster that `ClusterView` does not hold. */
 export interface Circumstances {
@@ -52,7 +52,11 @@ export interface Circumstances {
   readonly supposed: ReadonlySet<number>;
 }
 
-export function wantOf(view: ClusterView, region: Region, { isHalted, isPdLost }: Circumstances): Want {
+export function regionNeedOf(
+  view: ClusterView,
+  region: Region,
+  { isHalted, isPdLost }: Circumstances,
+): RegionNeed {
   const { operators, waiting } = patrolRegion(view, region, takeFirst);
   if (operators.length > 0 && isPdLost !== true) return isHalted ? blocked('halted') : { what: 'helped' };
   if (region.leader === null) return blocked('no-leader');

@@ -20,8 +20,8 @@ import { tiflashAfter } from '../conditions/tiflash';
 import { boundsOf } from './copies/rule-parts';
 import { breaking } from './copies/shares';
 import { loadWithout, lossOf, nodesLost } from './damage';
-import { lacksRoom, repairStop } from './held-up';
 import type { SurvivalModel } from './model';
+import { lacksRoom, repairStop } from './repair-problem';
 
 type Failed = readonly FailureDomain[];
 

@@ -17,6 +17,7 @@ import { recoveryOf } from '../../model/results/state';
 import type { Copysets } from './copies/copysets';
 import { product } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
+import { type RegionSample, spreadOf } from './copies/region-sample';
 import { boundsOf, chancesOf, type RulePart } from './copies/rule-parts';
 import {
   anyPlacement,
@@ -28,10 +29,9 @@ import {
   sharesOf,
   tidy,
 } from './copies/shares';
-import { type Steady, spreadOf } from './copies/steady';
 import { healingOf } from './healing';
-import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
+import { repairStop } from './repair-problem';
 import { tiflashHealingOf } from './tiflash-healing';
 
 /** The effect of a failure on the Regions, the service and the load, before any repair. */
@@ -150,14 +150,14 @@ const alikeMin = 3;
 const regionsToSee = 10;
 
 /** Returns the mean number of voters that a Region has on these stores. */
-function gone({ voterShares }: Steady, stores: readonly number[]): number {
+function gone({ voterShares }: RegionSample, stores: readonly number[]): number {
   return stores.reduce((sum, store) => sum + (voterShares[store] ?? 0), 0);
 }
 
 /** Computes the damage from a sample, averaged over equivalent failures. The range comes from each rule's own bounds. */
 function sampledDamage(
   model: SurvivalModel,
-  steady: Steady,
+  steady: RegionSample,
   failed: Failed,
   alike: readonly Failed[],
 ): RegionDamage {

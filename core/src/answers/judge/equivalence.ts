@@ -20,7 +20,7 @@ export class Equivalence {
   private readonly unions = new Numbers();
   private readonly unionsOfTwo = new Map<number, number>();
   private readonly described = new Numbers();
-  private readonly footings = new Map<FailureDomain, Footing>();
+  private readonly positions = new Map<FailureDomain, DomainPosition>();
 
   constructor(
     private readonly tree: PlacementTree,
@@ -28,17 +28,17 @@ export class Equivalence {
   ) {}
 
   /** Returns the cached position of a domain. Equivalent domains have the same `key`. */
-  footing(domain: FailureDomain): Footing {
-    return cached(this.footings, domain, () => ({
+  positionOf(domain: FailureDomain): DomainPosition {
+    return cached(this.positions, domain, () => ({
       domain,
       key: this.singles.of(describe(this.tree, this.signs, [domain])),
       perhaps: this.unions.of(JSON.stringify(domain.perhaps)),
-      ...standingOf(this.tree, domain.stores),
+      ...treePositionOf(this.tree, domain.stores),
     }));
   }
 
   /** Returns a key that is equal for equivalent pairs. The two domains must have no member in common. */
-  pair(a: Footing, b: Footing): number {
+  pair(a: DomainPosition, b: DomainPosition): number {
     const depth = meetingDepth(a, b);
     const union = a.perhaps === b.perhaps ? 0 : 1 + this.unionOf(a, b);
     if (
@@ -54,7 +54,7 @@ export class Equivalence {
   }
 
   /** Returns a number for the union of two domains' members of unknown location. It is cached, since many pairs share it. */
-  private unionOf(a: Footing, b: Footing): number {
+  private unionOf(a: DomainPosition, b: DomainPosition): number {
     const key = Math.min(a.perhaps, b.perhaps) * 2 ** 26 + Math.max(a.perhaps, b.perhaps);
     return cached(this.unionsOfTwo, key, () => this.unions.of(perhapsOf(this.signs, [a.domain, b.domain])));
   }
@@ -70,7 +70,7 @@ class Numbers {
 }
 
 /** The position of a failure domain in the placement tree. */
-export interface Footing {
+export interface DomainPosition {
   readonly domain: FailureDomain;
   readonly key: number;
   /** A number that is equal for domains with the same members of unknown location. */
@@ -83,10 +83,10 @@ export interface Footing {
   readonly partsThere: number;
 }
 
-function standingOf(
+function treePositionOf(
   tree: PlacementTree,
   stores: readonly number[],
-): Pick<Footing, 'chain' | 'parts' | 'partsThere'> {
+): Pick<DomainPosition, 'chain' | 'parts' | 'partsThere'> {
   const [first] = stores;
   if (first === undefined) return { chain: [], parts: [], partsThere: 0 };
   const { failed, children, machines } = hitOf(tree, new Set(stores));
@@ -99,7 +99,7 @@ function standingOf(
 }
 
 /** Returns the depth at which two domains diverge. Undefined if they overlap below it or have stores of unknown location. */
-function meetingDepth(a: Footing, b: Footing): number | undefined {
+function meetingDepth(a: DomainPosition, b: DomainPosition): number | undefined {
   if (a.domain.perhaps.stores.length > 0 || b.domain.perhaps.stores.length > 0) return undefined;
   const shorter = Math.min(a.chain.length, b.chain.length);
   let depth = 0;
@@ -109,7 +109,7 @@ function meetingDepth(a: Footing, b: Footing): number | undefined {
 }
 
 /** Returns the parts in which a domain has stores, within the node at index `depth - 1` of its chain. */
-function partsAt({ chain, parts }: Footing, depth: number): readonly number[] {
+function partsAt({ chain, parts }: DomainPosition, depth: number): readonly number[] {
   const next = chain[depth];
   return next === undefined ? parts : [next];
 }

@@ -16,8 +16,8 @@ import { copiesWithStores } from './copies/rule-parts';
 import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
-import { type HeldUp, heldUp } from './held-up';
 import type { SurvivalModel } from './model';
+import { type RepairProblem, repairProblem } from './repair-problem';
 import { ruleWords } from './rule-text';
 import { isTorn } from './store-signs';
 
@@ -63,7 +63,7 @@ const messages = {
   ),
 };
 
-type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<HeldUp, 'outcome'>;
+type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<RepairProblem, 'outcome'>;
 
 /**
  * Returns what PD does about the missing copies once their stores are Down. PD places each copy as far from the
@@ -107,9 +107,9 @@ const outcomes: readonly Healing['outcome'][] = [
 function repairByDomains(model: SurvivalModel, hit: Hit): Repair {
   const repair = repairOf(model, hit);
   if (repair.outcome !== 'blocked') {
-    const held = heldUp(model, hit.stores);
-    if (held === undefined) return repair;
-    return { ...held, copies: repair.copies - (held.outcome === 'blocked' ? 1 : 0) };
+    const problem = repairProblem(model, hit.stores);
+    if (problem === undefined) return repair;
+    return { ...problem, copies: repair.copies - (problem.outcome === 'blocked' ? 1 : 0) };
   }
   const { failoverPods } = model.cluster;
   if (failoverPods === 0 || hit.stores.size > failoverPods) return repair;

@@ -95,7 +95,7 @@ export function* judgingLosses(
   if (known.losses !== undefined) return known.losses;
   const losses: Loss[] = [];
   const byPlace = (domain: FailureDomain) =>
-    models.map(({ equivalence }) => equivalence.footing(domain).key).join();
+    models.map(({ equivalence }) => equivalence.positionOf(domain).key).join();
   for (const alike of groupBy(domains, byPlace).values()) {
     const counted = models.filter((model) => mayLoseQuorum(model, [alike[0]]));
     for (const model of counted) yield* model.settling();

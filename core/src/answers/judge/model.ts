@@ -19,12 +19,12 @@ import { type Whereabouts, whereabouts } from '../../model/description/failures/
 import type { DescribedStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { Refill, usualLayout } from '../../simulator/pd/refill';
+import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
-import { copysetsOf } from './copies/gathered';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
+import { type RegionSample, sampledStoresMax, settling } from './copies/region-sample';
 import { isExact, isolationIndexOf, type RulePart, rulePart } from './copies/rule-parts';
 import { isRegular } from './copies/spread';
-import { type Steady, sampledStoresMax, settling } from './copies/steady';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import {
@@ -39,7 +39,7 @@ import {
 } from './store-signs';
 
 /** The fields that the models of all classes of data share. */
-interface Ground extends StoresByState {
+interface SharedModel extends StoresByState {
   readonly cluster: Description;
   /** The nodes that have already failed, apart from the TiKV stores, which are in `down`. */
   readonly gone: FailureDomain;
@@ -58,7 +58,7 @@ interface Ground extends StoresByState {
 }
 
 /** A cluster prepared for questions about which failures one class of data survives. */
-export interface SurvivalModel extends Ground {
+export interface SurvivalModel extends SharedModel {
   readonly data: SurvivalClass;
   /** All stores, nested by their location labels, for finding equivalent failures. */
   readonly tree: PlacementTree;
@@ -76,7 +76,7 @@ export interface SurvivalModel extends Ground {
   readonly replicas: number;
   readonly placed: number;
   /** Returns a sample of Regions, built on demand. Undefined if the formulas are exact or no sample can be built. */
-  readonly steady: () => Steady | undefined;
+  readonly steady: () => RegionSample | undefined;
   readonly hasSample: boolean;
   /** Builds the sample in advance, yielding every few milliseconds. */
   readonly settling: () => Generator<void>;
@@ -106,7 +106,7 @@ const usualModels = remembered((cluster: Description) => modelsOf(cluster, []));
 
 function modelsOf(cluster: Description, down: readonly FailedDomain[]): SurvivalModels {
   const classes = survivalClasses(cluster);
-  const ground = groundOf(cluster, down);
+  const ground = sharedModelOf(cluster, down);
   const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
   return {
     main: modelOf(ground, main),
@@ -115,7 +115,7 @@ function modelsOf(cluster: Description, down: readonly FailedDomain[]): Survival
   };
 }
 
-function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground {
+function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): SharedModel {
   const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
   const where = whereabouts(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
@@ -143,7 +143,7 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
   };
 }
 
-function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
+function modelOf(ground: SharedModel, data: SurvivalClass): SurvivalModel {
   const { cluster, where, levels, labelsUnknown, down, copysets, engine } = ground;
   const { config } = cluster.view;
   const machines = where.stores.map(({ machine }) => machine);

@@ -15,8 +15,8 @@ import { deadMembers, type Node } from '../../model/description/nodes';
 import { type RegionColumns, type RemovedStore, removedVoterStores } from '../../model/description/regions';
 import type { DescribedStore } from '../../model/description/stores';
 import type { OutageNowResult } from '../../model/results/outcome';
+import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
-import { copysetsOf } from './copies/gathered';
 import { expectedOutage, fewestPlacedVoters } from './outage';
 
 export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {

@@ -12,8 +12,8 @@ import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import type { TiflashHealing } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
-import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
+import { repairStop } from './repair-problem';
 
 const messages = {
   full: tr('PD rebuilds the missing TiFlash replicas on the other TiFlash nodes.'),

@@ -10,7 +10,7 @@ import type { SimulateResult } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { nodesIn, type Script, type Step } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
-import { oneLossOf } from './after-play';
+import { oneLossOf } from './after-simulation';
 
 const guessed = tr('This simulation takes the zones by subnet.');
 

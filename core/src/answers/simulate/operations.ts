@@ -90,7 +90,7 @@ export function limitMessage({ name, value, stores }: Limit): Message {
 }
 
 /** Returns a limit for use outside a sentence. It trims the leading space that a translation may have. */
-export function standingAlone(limit: Message): Message {
+export function trimmedLimit(limit: Message): Message {
   return localized((language) => render(limit, language).trim());
 }
 
@@ -111,7 +111,7 @@ export function operationResults(ending: Ending): Unrendered<OperationResult>[] 
       regions: Math.round(world.regionsOf(moves)),
       bytes: world.bytesOf(moves),
       leaders: Math.round(leaders * world.meanWeight),
-      bottleneck: bottleneck === undefined ? null : standingAlone(bottleneck),
+      bottleneck: bottleneck === undefined ? null : trimmedLimit(bottleneck),
       blockedBy: endsMs === undefined ? whyOpen(ending, progress) : null,
     };
   });

@@ -21,7 +21,7 @@ import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { perhapsFailed } from '../survive/unknown-location';
-import { afterPlay, undecidedRoles } from './after-play';
+import { afterSimulation, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
@@ -83,7 +83,7 @@ export function simulateOutcome(
   const { expect } = result;
   const cluster = script.start;
   const good = [...lossOf(ending), returnHeadline(result)];
-  const after = afterPlay(ending, result);
+  const after = afterSimulation(ending, result);
   const losses = lossChecks(cluster, [
     { after, survives: good, breaks: (breach) => headlinesOf(breach, after, ending, result, good) },
   ]).map(leading(result.outage?.what));

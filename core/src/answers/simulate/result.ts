@@ -23,7 +23,7 @@ import { thinned } from '../../simulator/simulation/shares';
 import { withSetup } from '../diagnosis/advice/next-steps';
 import { companionLosses } from '../judge/companions';
 import { withOutageFirst } from '../judge/outage-first';
-import { undecidedRoles } from './after-play';
+import { undecidedRoles } from './after-simulation';
 import { assumptionsOf } from './assumptions';
 import { type Ending, namesOf } from './ending';
 import { timeline } from './events';

@@ -61,7 +61,7 @@ export interface SizeOptions {
 }
 
 /** Computes the figures with their assumptions. Returns a problem if no count is enough. */
-function figuring(described: Description, options: SizeOptions) {
+function computeFigures(described: Description, options: SizeOptions) {
   const { language, horizon = usualHorizon } = options;
   const { demand } = described;
   const { subject } = demand;
@@ -95,7 +95,7 @@ export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>
 
 /** Returns only the figures, growth and assumptions of `sizeCluster`, for a hover. It judges no failure and no future. */
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
-  const found = figuring(described, options);
+  const found = computeFigures(described, options);
   if (!found.ok) return found;
 
   const words = { growth: found.growth, assumptions: withoutRepeats(found.assumptions) };
@@ -107,7 +107,7 @@ export function sizeFigures(described: Description, options: SizeOptions): Resul
 
 /** Sizes one cluster, or returns a problem if no count is enough. Without a plan it reports only capacities and counts. */
 export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
-  const found = figuring(described, options);
+  const found = computeFigures(described, options);
   if (!found.ok) return found;
   const { counters, orders, sheet, context, figures, assumptions, growth } = found;
   const { language, today, horizon = usualHorizon } = options;

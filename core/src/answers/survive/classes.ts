@@ -1,6 +1,6 @@
 import { append } from '../../base/collections/maps';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import type { Equivalence, Footing } from '../judge/equivalence';
+import type { DomainPosition, Equivalence } from '../judge/equivalence';
 
 /** A class of equivalent failures. One example represents all of them. */
 export interface FailureClass {
@@ -25,7 +25,7 @@ export class Classes {
   constructor(private readonly keepMembers: boolean) {}
 
   /** Adds `count` failures that are equivalent to the failure of `a`, or of `a` and `b`. */
-  put(key: number | string, a: Footing, b: Footing | undefined, count: number): void {
+  put(key: number | string, a: DomainPosition, b: DomainPosition | undefined, count: number): void {
     const known = this.byKey.get(key);
     if (known === undefined) {
       const failed = domainsOf(a, b);
@@ -45,7 +45,7 @@ export class Classes {
   }
 
   /** Adds another example to a class without changing its count. */
-  putAlike(key: number, a: Footing, b: Footing): void {
+  putAlike(key: number, a: DomainPosition, b: DomainPosition): void {
     const known = this.byKey.get(key);
     if (known !== undefined && known.alike.length < alikeMax) known.alike.push(domainsOf(a, b));
   }
@@ -55,15 +55,19 @@ export class Classes {
   }
 }
 
-function domainsOf(a: Footing, b: Footing | undefined): FailureDomain[] {
+function domainsOf(a: DomainPosition, b: DomainPosition | undefined): FailureDomain[] {
   return b === undefined ? [a.domain] : [a.domain, b.domain];
 }
 
 /** Adds every pair of domains to `classes` individually. */
-export function everyPair(footings: readonly Footing[], equivalence: Equivalence, classes: Classes): void {
-  footings.forEach((a, index) => {
-    for (let other = index + 1; other < footings.length; other++) {
-      const b = footings[other];
+export function everyPair(
+  positions: readonly DomainPosition[],
+  equivalence: Equivalence,
+  classes: Classes,
+): void {
+  positions.forEach((a, index) => {
+    for (let other = index + 1; other < positions.length; other++) {
+      const b = positions[other];
       if (b !== undefined) classes.put(equivalence.pair(a, b), a, b, 1);
     }
   });
@@ -72,7 +76,7 @@ export function everyPair(footings: readonly Footing[], equivalence: Equivalence
 /** The domains with one key inside one enclosing node of the placement tree, grouped by the part that holds them. */
 interface Row {
   readonly path: readonly number[];
-  readonly byPart: Map<number, Footing[]>;
+  readonly byPart: Map<number, DomainPosition[]>;
   /** True if the domain has stores of unknown location. These also fail with other domains, so it forms its own row. */
   readonly isLone: boolean;
   count: number;
@@ -83,8 +87,12 @@ interface Row {
  * equal keys in different parts of one location look the same to any domain elsewhere, so those pairs are counted by
  * multiplication. Pairs within one part are examined individually.
  */
-export function countPairs(footings: readonly Footing[], equivalence: Equivalence, classes: Classes): void {
-  const rows = rowsOf(footings);
+export function countPairs(
+  positions: readonly DomainPosition[],
+  equivalence: Equivalence,
+  classes: Classes,
+): void {
+  const rows = rowsOf(positions);
   rows.forEach((row, index) => {
     countInside(row, equivalence, classes);
     for (let other = index + 1; other < rows.length; other++) {
@@ -94,14 +102,14 @@ export function countPairs(footings: readonly Footing[], equivalence: Equivalenc
   });
 }
 
-function rowsOf(footings: readonly Footing[]): Row[] {
+function rowsOf(positions: readonly DomainPosition[]): Row[] {
   const rows = new Map<string, Row>();
-  footings.forEach((footing, index) => {
-    const { path, part } = enclosingDomain(footing, index);
-    const isLone = footing.domain.perhaps.stores.length > 0;
-    const key = `${footing.key} ${footing.perhaps} ${isLone ? index : ''} ${path.join('/')}`;
-    const row = rows.get(key) ?? { path, byPart: new Map<number, Footing[]>(), isLone, count: 0 };
-    append(row.byPart, part, footing);
+  positions.forEach((position, index) => {
+    const { path, part } = enclosingDomain(position, index);
+    const isLone = position.domain.perhaps.stores.length > 0;
+    const key = `${position.key} ${position.perhaps} ${isLone ? index : ''} ${path.join('/')}`;
+    const row = rows.get(key) ?? { path, byPart: new Map<number, DomainPosition[]>(), isLone, count: 0 };
+    append(row.byPart, part, position);
     row.count++;
     rows.set(key, row);
   });
@@ -113,7 +121,7 @@ const partsMin = 16;
 
 /** Returns the path of a location in which one part contains the whole domain, and that part. */
 function enclosingDomain(
-  { chain, parts, partsThere }: Footing,
+  { chain, parts, partsThere }: DomainPosition,
   index: number,
 ): { readonly path: readonly number[]; readonly part: number } {
   const [only, second] = parts;
@@ -155,7 +163,7 @@ function countAcross(one: Row, other: Row, equivalence: Equivalence, classes: Cl
 }
 
 /** Returns more pairs of domains, one from each row, that have no part in common. */
-function moreApart(one: Row, other: Row): (readonly [Footing, Footing])[] {
+function moreApart(one: Row, other: Row): (readonly [DomainPosition, DomainPosition])[] {
   if (one.isLone || other.isLone) return [];
   const others = [...other.byPart].slice(1, alikeMax);
   return [...one.byPart].slice(1, alikeMax).flatMap(([part, [a]], at) => {
@@ -166,7 +174,10 @@ function moreApart(one: Row, other: Row): (readonly [Footing, Footing])[] {
 }
 
 /** Returns the domains of two rows that have, or may have, stores in the same part. */
-function sharedParts(one: Row, other: Row): (readonly [readonly Footing[], readonly Footing[]])[] {
+function sharedParts(
+  one: Row,
+  other: Row,
+): (readonly [readonly DomainPosition[], readonly DomainPosition[]])[] {
   if (one.path.length > other.path.length) {
     return sharedParts(other, one).map(([others, there]) => [there, others]);
   }
@@ -185,7 +196,7 @@ function sharedParts(one: Row, other: Row): (readonly [readonly Footing[], reado
 }
 
 /** Returns one domain of each row such that they share no part. Trying two parts of each row is enough. */
-function firstApart(one: Row, other: Row): readonly [Footing, Footing] | undefined {
+function firstApart(one: Row, other: Row): readonly [DomainPosition, DomainPosition] | undefined {
   for (const [part, [a]] of [...one.byPart].slice(0, 2)) {
     for (const [otherPart, [b]] of [...other.byPart].slice(0, 2)) {
       if (a !== undefined && b !== undefined && !isInside(one, part, other, otherPart)) return [a, b];

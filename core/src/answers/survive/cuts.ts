@@ -44,7 +44,7 @@ export function* cutsOf(
 }
 
 function keyOf({ equivalence }: SurvivalModel, domain: FailureDomain | undefined): number {
-  return domain === undefined ? -1 : equivalence.footing(domain).key;
+  return domain === undefined ? -1 : equivalence.positionOf(domain).key;
 }
 
 function cut(
@@ -63,7 +63,7 @@ function crossPairs(
   isCut: (domain: FailureDomain) => boolean,
 ): readonly FailureClass[] {
   const open = ({ domains }: FailureLevel) =>
-    domains.filter((domain) => !isCut(domain)).map((domain) => equivalence.footing(domain));
+    domains.filter((domain) => !isCut(domain)).map((domain) => equivalence.positionOf(domain));
   const [large, small] = [open(coarse), open(fine)];
   const classes = new Classes(false);
   for (const a of large) {

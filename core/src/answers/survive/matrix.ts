@@ -42,12 +42,12 @@ export function* judgingLevel(
   if (count !== undefined && domains.length <= countedMax) {
     return yield* judged(yield* countedClasses(domains, equivalence, count, listed), judge);
   }
-  const footings = domains.map((domain) => equivalence.footing(domain));
+  const positions = domains.map((domain) => equivalence.positionOf(domain));
   const singles = new Classes(listed);
-  for (const footing of footings) singles.put(footing.key, footing, undefined, 1);
+  for (const position of positions) singles.put(position.key, position, undefined, 1);
   const pairs = new Classes(listed);
-  if (listed) everyPair(footings, equivalence, pairs);
-  else countPairs(footings, equivalence, pairs);
+  if (listed) everyPair(positions, equivalence, pairs);
+  else countPairs(positions, equivalence, pairs);
   return yield* judged([...singles.all(), ...pairs.all()], judge);
 }
 
@@ -72,13 +72,13 @@ function* countedClasses(
   count: Count,
   listed: boolean,
 ): Generator<void, readonly FailureClass[]> {
-  const footings = domains.map((domain) => equivalence.footing(domain));
+  const positions = domains.map((domain) => equivalence.positionOf(domain));
   const keys = new Map<string, number>();
   const numbered = (place: number, counted: string) => cached(keys, `${place} ${counted}`, () => keys.size);
   const [singles, pairs] = [new Classes(listed), new Classes(listed)];
-  for (const [index, a] of footings.entries()) {
+  for (const [index, a] of positions.entries()) {
     singles.put(numbered(a.key, count([a.domain])), a, undefined, 1);
-    for (const b of footings.slice(index + 1)) {
+    for (const b of positions.slice(index + 1)) {
       pairs.put(numbered(equivalence.pair(a, b), count([a.domain, b.domain])), a, b, 1);
     }
     yield;
@@ -144,10 +144,10 @@ export function* judgingAlone(
   const domains = loneDomains(levels, where, cluster.nodes);
   const classes = new Classes(true);
   for (const domain of domains) {
-    const footing = equivalence.footing(domain);
+    const position = equivalence.positionOf(domain);
     const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
-    const guess = domain.likely && equivalence.footing(domain.likely).key;
-    classes.put(`${footing.key} ${guess} ${counted}`, footing, undefined, 1);
+    const guess = domain.likely && equivalence.positionOf(domain.likely).key;
+    classes.put(`${position.key} ${guess} ${counted}`, position, undefined, 1);
     yield;
   }
   const found: Unrendered<LoneResult>[] = [];

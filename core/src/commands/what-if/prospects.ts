@@ -2,8 +2,8 @@
 
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { monthlyPrice } from '../../answers/size/bill';
-import { glanceAtSize } from '../../answers/size/glance';
 import { noSpareStore } from '../../answers/size/listed';
+import { quickSize } from '../../answers/size/quick-size';
 import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -13,7 +13,7 @@ import { currencyOf } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { OverallVerdict } from '../../model/results/report';
-import type { SizeGlance } from '../../model/results/size-result';
+import type { QuickSizeResult } from '../../model/results/size-result';
 import type { Workspace } from '../../workspace/workspace';
 import { capacityVerdict, objectiveVerdict, overallVerdict } from '../overall';
 
@@ -28,7 +28,7 @@ export interface Prospects extends Capacity {
 
 export interface Capacity {
   /** The short result of `size`. Null if no number of nodes is enough. */
-  readonly size: SizeGlance | null;
+  readonly size: QuickSizeResult | null;
   /** The reason why `size` is null. */
   readonly sizeProblem?: string;
   /** The monthly cost, as in the bill of `size`. Null if a machine has no price. */
@@ -75,7 +75,7 @@ export function* prospectsOf(
 /** Returns the capacity and the cost of a cluster, regardless of errors in its files. */
 export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
-  const size = glanceAtSize(described, options);
+  const size = quickSize(described, options);
   yield;
   return {
     size: size.ok ? size.result : null,

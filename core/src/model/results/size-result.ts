@@ -56,7 +56,7 @@ export interface SizeResult extends Warned {
 }
 
 /** What the bars and the curve show of a `SizeResult`. `figures` may be only those of storage and hot data. */
-export interface SizeGlance
+export interface QuickSizeResult
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
   /** `byMonth` has at least the horizon. */

@@ -9,7 +9,7 @@ import { partNames } from '../../model/budgets/part-names';
 import { type Budget, type BudgetPart, budgetMark } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
-import type { SizeGlance, SizeResult } from '../../model/results/size-result';
+import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section } from '../summary';
@@ -108,7 +108,7 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
 
 /** Returns a cell such as `73 % of 64 GiB`. If the total is unknown, it shows the size to buy for the horizon. */
 export function useCell(
-  result: SizeGlance,
+  result: QuickSizeResult,
   resource: Budget['resource'],
   component: Component,
   language: Language,

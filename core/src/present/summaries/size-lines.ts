@@ -7,7 +7,7 @@ import { formatIn, type Language, type Template, tr } from '../../base/messages/
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
-import type { Figure, SizeGlance } from '../../model/results/size-result';
+import type { Figure, QuickSizeResult } from '../../model/results/size-result';
 import type { SummaryFigure } from '../summary';
 import { atHorizon, bytesOf, isSized, namedParts, tightest } from './size-budgets';
 
@@ -36,7 +36,7 @@ const usualCacheShare = 0.45;
 
 /** Returns the lines. A line with nothing to report is undefined. A line's `note` compares it with the rule of thumb. */
 export function sizeLines(
-  result: SizeGlance,
+  result: QuickSizeResult,
   language: Language,
 ): Record<'storage' | 'memory' | 's3' | 'hot', SummaryFigure | undefined> {
   return {
@@ -48,11 +48,11 @@ export function sizeLines(
 }
 
 /** Returns the last month that the result covers. */
-export function horizonOf({ needs }: SizeGlance): number {
+export function horizonOf({ needs }: QuickSizeResult): number {
   return needs[0]?.byMonth.at(-1)?.month ?? 0;
 }
 
-function storageLine(result: SizeGlance, language: Language): SummaryFigure | undefined {
+function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const isUsual = result.profile === 'textbook';
   const [data, copies, own, other] = [
@@ -80,7 +80,7 @@ function storageLine(result: SizeGlance, language: Language): SummaryFigure | un
   };
 }
 
-function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFigure | undefined {
+function memoryLine({ budgetsToday }: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = tightest(budgetsToday, 'memory', 'tikv');
   if (budget === undefined || !isSized(budget)) return undefined;
@@ -111,7 +111,7 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
   };
 }
 
-function s3Line(result: SizeGlance, language: Language): SummaryFigure | undefined {
+function s3Line(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = result.budgetsToday.find(({ resource }) => resource === 's3');
   if (budget === undefined || !isSized(budget)) return undefined;
@@ -128,7 +128,7 @@ function s3Line(result: SizeGlance, language: Language): SummaryFigure | undefin
   };
 }
 
-function hotLine(result: SizeGlance, language: Language): SummaryFigure | undefined {
+function hotLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const held = (name: string, template: Template) => {
     const figure = figureNamed(result, name);
@@ -142,7 +142,7 @@ function hotLine(result: SizeGlance, language: Language): SummaryFigure | undefi
   return text === '' ? undefined : { label: format(messages.hot), text };
 }
 
-function figureNamed({ figures }: SizeGlance, name: string): Figure | undefined {
+function figureNamed({ figures }: QuickSizeResult, name: string): Figure | undefined {
   return figures.find((figure) => figure.name === name);
 }
 

@@ -22,7 +22,7 @@ import { printLikelihood, recommendedShare } from '../../model/results/design-re
 import type { NextStep } from '../../model/results/next-step';
 import { type AnswerOutcome, shortageMark } from '../../model/results/outcome';
 import { type Component, resourceNames } from '../../model/results/resource';
-import type { Figure, Need, NodeMachine, SizeGlance, SizeResult } from '../../model/results/size-result';
+import type { Figure, Need, NodeMachine, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { serviceCosts } from './design/bill';
@@ -187,7 +187,7 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
 }
 
 /** Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node. */
-export function roleTable(result: SizeGlance, language: Language): Table & { components: Component[] } {
+export function roleTable(result: QuickSizeResult, language: Language): Table & { components: Component[] } {
   const { needs, uses, budgetsToday } = result;
   const format = formatIn(language);
   const components = [
@@ -246,7 +246,7 @@ function needsTable(result: SizeResult, language: Language): Table {
   };
 }
 
-function countCells(need: SizeGlance['needs'][number], language: Language): Cell[] {
+function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
   const { present, outOfService, count, safeCount = 0, short } = need;
   const { low = count.mid, high = count.mid } = count;
   const range = low === high ? undefined : `${printNumber(low)}–${printNumber(high)}`;

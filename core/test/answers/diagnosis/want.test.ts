@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type Blocked, type Want, wantOf } from '#core/answers/diagnosis/want';
+import { type Blocked, type RegionNeed, regionNeedOf } from '#core/answers/diagnosis/want';
 import { takeFirst } from '#core/engines/placement/choice';
 import { patrolRegion } from '#core/engines/placement/explain/explain-region';
 import { fitRegion } from '#core/engines/placement/fit/fit-region';
@@ -17,7 +17,7 @@ const usual = { isHalted: false, supposed: new Set<number>() };
 const scenes = fc.record({ stores: random.stores, rules: random.rules, region: random.regions });
 
 /** What would pass by itself, or is no matter of places. */
-function isOtherwise(want: Want): boolean {
+function isOtherwise(want: RegionNeed): boolean {
   return want.what !== 'blocked' || want.isTemporary || want.stores.length === 0;
 }
 
@@ -27,7 +27,7 @@ describe('the repair that a Region needs', () => {
       fc.property(scenes, ({ stores, rules, region }) => {
         const seen = view(stores, rules);
         const { operators } = patrolRegion(seen, region, takeFirst);
-        const want = wantOf(seen, region, usual);
+        const want = regionNeedOf(seen, region, usual);
         assert.equal(want.what === 'helped', operators.length > 0);
         if (want.what === 'well') assert.ok(isRegionSatisfied(fitRegion(seen, region)));
       }),
@@ -39,7 +39,7 @@ describe('the repair that a Region needs', () => {
     fc.assert(
       fc.property(scenes, ({ stores, rules, region }) => {
         const seen = view(stores, rules);
-        const halted = wantOf(seen, region, { ...usual, isHalted: true });
+        const halted = regionNeedOf(seen, region, { ...usual, isHalted: true });
         assert.notEqual(halted.what, 'helped');
       }),
     );
@@ -58,11 +58,11 @@ describe('the repair that a Region needs', () => {
       fc.assert(
         fc.property(scenes, ({ stores, rules, region }) => {
           const seen = view(stores, rules);
-          const want = wantOf(seen, region, usual);
+          const want = regionNeedOf(seen, region, usual);
           if (want.what !== 'blocked' || want.reason !== reason || want.stores[0]?.refusals.length !== 1)
             return;
           met++;
-          const cured = wantOf(cure(seen, want), region, usual);
+          const cured = regionNeedOf(cure(seen, want), region, usual);
           assert.ok(isOtherwise(cured), JSON.stringify(cured));
         }),
         { ...runs(4000), seed: 7 },

@@ -110,16 +110,16 @@ describe('equivalent failures', () => {
       fc.property(drawn, (cluster) => {
         const model = survivalModels(describedBy(topology(cluster))).main;
         for (const { domains } of model.levels) {
-          const footings = domains.map((domain) => model.equivalence.footing(domain));
+          const positions = domains.map((domain) => model.equivalence.positionOf(domain));
           const [one, other] = [new Classes(false), new Classes(false)];
-          everyPair(footings, model.equivalence, one);
-          countPairs(footings, model.equivalence, other);
+          everyPair(positions, model.equivalence, one);
+          countPairs(positions, model.equivalence, other);
           const counts = (classes: Classes) =>
             classes
               .all()
               .map(({ example: [a, b], count }) => {
                 if (a === undefined || b === undefined) throw new Error('a pair has two members');
-                const [left, right] = [model.equivalence.footing(a), model.equivalence.footing(b)];
+                const [left, right] = [model.equivalence.positionOf(a), model.equivalence.positionOf(b)];
                 return [model.equivalence.pair(left, right), count] as const;
               })
               .sort(([a], [b]) => a - b);

@@ -112,14 +112,14 @@ describe('What if, once it is applied', function () {
         const first = toEnd(whatIfOn(question.files).budgeting(wanted));
         const compared = toEnd(whatIf.comparing(wanted, true));
         assert.ok(compared.ok);
-        const { survival, size: glance, cost } = compared.result.after;
+        const { survival, size: quick, cost } = compared.result.after;
         const [survived, sized] = [
           survive(applied, { language: 'en' }),
           size(applied, { language: 'en', today }),
         ];
-        assert.ok(survived.ok && sized.ok && glance !== null);
+        assert.ok(survived.ok && sized.ok && quick !== null);
         assert.deepEqual(survival, survived.result.outcome);
-        const { needs, figures, ...whole } = glance;
+        const { needs, figures, ...whole } = quick;
         assert.deepEqual({ ...sized.result, ...whole }, sized.result);
         assert.deepEqual(
           needs.map(({ count, safeCount }) => [count.mid, safeCount]),
@@ -128,7 +128,7 @@ describe('What if, once it is applied', function () {
         assert.deepEqual(first, { ok: true, result: sized.result.budgetsToday });
         assert.deepEqual(compared.result.budgets, sized.result.budgetsToday);
         const { verdict, isChanged, after } = compared.result;
-        for (const { status } of isChanged ? [survival, glance.outcome, after.overall] : [])
+        for (const { status } of isChanged ? [survival, quick.outcome, after.overall] : [])
           assert.ok(!isWorse(status, verdict.status), verdict.headline);
         for (const { name, text } of figures)
           assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);

@@ -4,7 +4,7 @@
  */
 
 import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
-import type { Budget, SizeGlance } from '#core/model';
+import type { Budget, QuickSizeResult } from '#core/model';
 import {
   budgetScope,
   budgetTitle,
@@ -35,7 +35,7 @@ export function mainBars(budgets: readonly Budget[], language: Language): Markup
 
 /** Returns a collapsed section with the side effects of *Apply*, the derivation of the main bars, and the other bars. */
 export function detailsFold(
-  size: SizeGlance | null,
+  size: QuickSizeResult | null,
   notes: readonly string[],
   { id, language }: View,
 ): Markup | undefined {
@@ -58,7 +58,7 @@ export function detailsFold(
   );
 }
 
-function derivations(size: SizeGlance, language: Language): string[] {
+function derivations(size: QuickSizeResult, language: Language): string[] {
   const format = formatIn(language);
   const main = mainBudgets(size.budgetsToday);
   const { storage, s3, hot, memory } = sizeLines(size, language);

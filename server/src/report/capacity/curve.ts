@@ -2,7 +2,7 @@
 
 import { monthName } from '#core/answers';
 import { formatIn, type Language, printShare, render, tr, translate } from '#core/base';
-import { componentNames, type LimitCurve, type SizeGlance } from '#core/model';
+import { componentNames, type LimitCurve, type QuickSizeResult } from '#core/model';
 import { type Chart, lineChart, type Point, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 
@@ -24,8 +24,8 @@ const looks = {
  * resource.
  */
 export function limitPicture(
-  size: SizeGlance,
-  files: SizeGlance | null,
+  size: QuickSizeResult,
+  files: QuickSizeResult | null,
   language: Language,
 ): Markup | undefined {
   const { curve } = size;
@@ -43,7 +43,7 @@ export function limitPicture(
   return html`<h4>${curve.title}</h4>${lineChart({ ...chart, series })}`;
 }
 
-function nodesOf({ curve, needs }: SizeGlance, which: 'present' | 'needed', language: Language): string {
+function nodesOf({ curve, needs }: QuickSizeResult, which: 'present' | 'needed', language: Language): string {
   const need = needs.find(({ component }) => component === curve?.component);
   const count = (which === 'present' ? need?.present : need?.count.mid) ?? 0;
   return formatIn(language)(messages.nodes, { count, name: curve ? componentNames[curve.component] : '' });

@@ -1,6 +1,6 @@
 /** This module draws the table of roles in the *Capacity* tab. */
 
-import type { SizeGlance } from '#core/model';
+import type { QuickSizeResult } from '#core/model';
 import { roleTable, toValue } from '#core/present';
 import type { View } from '../links';
 import type { Markup } from '../markup';
@@ -12,7 +12,7 @@ const quiet: readonly string[] = ['pd', 'monitoring'];
 const needsColumn = 2;
 
 /** Returns the table with mid estimates instead of ranges. An ellipsis marks a need whose safe count is still pending. */
-export function rolesTable(size: SizeGlance, view: View): Markup {
+export function rolesTable(size: QuickSizeResult, view: View): Markup {
   const needs = size.needs.map((need) => ({ ...need, count: { mid: need.count.mid } }));
   const { columns, rows, components } = roleTable({ ...size, needs }, view.language);
   const shown = components.flatMap((component, at) => {

@@ -6,7 +6,7 @@
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { CapacityHeadline, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
-import type { Budget, SizeGlance } from '#core/model';
+import type { Budget, QuickSizeResult } from '#core/model';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { headline, statusSign } from '../summary';
@@ -30,7 +30,7 @@ const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
 /** Returns the parts with the values of the files. A saved page has no controls, because they need an editor. */
-export function capacityFrame(verdict: CapacityHeadline, size: SizeGlance | null, view: View): Markup {
+export function capacityFrame(verdict: CapacityHeadline, size: QuickSizeResult | null, view: View): Markup {
   const own = { ...view, id: `${view.id}-what-if` };
   const results = resultParts(pictures(size, null, [], own), own);
   const status = statusPart(verdict, own);
@@ -68,8 +68,8 @@ export function whatIfParts(
 }
 
 function pictures(
-  size: SizeGlance | null,
-  files: SizeGlance | null,
+  size: QuickSizeResult | null,
+  files: QuickSizeResult | null,
   notes: readonly string[],
   view: View,
 ): Results {

@@ -71,7 +71,7 @@ export interface TroubleObstacle {
   /** The key that is 0, such as `replica-schedule-limit`. For a scheduler or a weight, the arguments for pd-ctl. */
   readonly setting?: string;
   /** Set if only TiFlash can take the missing copies. */
-  readonly tiflash?: { /** Nodes that are up and stay. */ readonly nodes: number };
+  readonly tiflash?: { /** The number of TiFlash nodes that are up and stay. */ readonly nodes: number };
 }
 
 export type ObstacleReason =

@@ -29,7 +29,7 @@ const namedMost = 3;
 
 export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
   const { reason, rule, stores } = blocked;
-  if (reason in standing) return message(standing[reason as keyof typeof standing]);
+  if (reason in plainReasons) return message(plainReasons[reason as keyof typeof plainReasons]);
   if (reason in failures)
     return message(messages.failed, { why: message(failures[reason as keyof typeof failures]) });
   if (rule !== undefined && (reason === 'label-constraint' || reason === 'fitting-have-one')) {
@@ -51,7 +51,7 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
     return refusal === undefined ? '' : explainer.refusal(refusal).sentence;
   });
   const [why = ''] = sentences;
-  if (why === '') return message(standing.unexplained);
+  if (why === '') return message(plainReasons.unexplained);
   const text = render(why, 'en');
   const alike = stores.filter((_, at) => render(sentences[at] ?? '', 'en') === text).slice(0, namedMost);
   const names = joined(
@@ -67,7 +67,7 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
 }
 
 /** The messages for the reasons that need no figures. */
-export const standing = {
+export const plainReasons = {
   'every-store-has-one': tr(
     'Every store already has a peer of the Region. Another copy needs another store.',
   ),

@@ -1,5 +1,5 @@
 import { majority } from '../../../base/facts/majority';
-import { type CopysetColumns, roleAt } from './gathered';
+import { type CopysetColumns, roleAt } from './copyset-builder';
 import { type Shares, tidy } from './shares';
 
 /** The fractions of Regions that a failure affects, obtained by counting Regions. */

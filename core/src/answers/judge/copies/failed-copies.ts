@@ -1,6 +1,6 @@
 import type { Hit } from './hit';
 import type { PlacementNode } from './placement-tree';
-import { combinationsOf, type Lots } from './selection';
+import { combinationsOf, type DrawWeights } from './selection';
 import type { Pool, Split } from './shape';
 import type { Spread, Spreads } from './spread';
 
@@ -44,7 +44,7 @@ function splitChances(
   spreads: Spreads,
 ): number[] {
   const spread = spreads.of(split, copies);
-  const lots = spreads.lotsOf(split, copies);
+  const lots = spreads.drawWeightsOf(split, copies);
   const groupOf = groupIndex(split);
   const untouched = split.groups.map(({ count }) => count);
   // chances[t] is the weighted distribution for the case that t of the affected domains hold an extra copy.
@@ -86,7 +86,7 @@ function choose(
   chances: readonly number[][],
   untouched: readonly number[],
   { free, take }: Spread,
-  { weights, ways }: Lots,
+  { weights, ways }: DrawWeights,
 ): number[] {
   const others = combinationsOf(
     free.map(({ group }, i) => ({ count: untouched[group] ?? 0, weight: weights[i] ?? 0 })),

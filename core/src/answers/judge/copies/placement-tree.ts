@@ -83,14 +83,14 @@ export function machineMark(marks: readonly string[], stores: readonly number[])
   return own.every((mark) => mark === own[0]) ? (own[0] ?? '') : own.sort().join('+');
 }
 
-interface Standing {
+interface NodeContext {
   readonly path: string;
   /** True if this domain holds at most one copy. */
   readonly single: boolean;
   readonly unnamedWorth: number | undefined;
 }
 
-const wholeCluster: Standing = { path: '', single: false, unnamedWorth: undefined };
+const wholeCluster: NodeContext = { path: '', single: false, unnamedWorth: undefined };
 
 class Builder {
   exact = true;
@@ -102,7 +102,7 @@ class Builder {
   ) {}
 
   /** Splits stores by the label of `level` and by the finer labels. */
-  split(members: readonly number[], level: number, standing: Standing): PlacementNode {
+  split(members: readonly number[], level: number, standing: NodeContext): PlacementNode {
     if (level >= this.stores.levels.length) return this.pool(members, standing);
     const named = new Map<string, number[]>();
     const unnamed: number[] = [];
@@ -129,7 +129,7 @@ class Builder {
   private domain(
     members: readonly number[],
     level: number,
-    standing: Standing,
+    standing: NodeContext,
     named: number | undefined,
   ): PlacementNode {
     const step = `${this.stores.levels[level] ?? ''}=${named === undefined ? '' : this.value(named, level)}`;
@@ -148,13 +148,13 @@ class Builder {
   private node(
     children: readonly PlacementNode[],
     worth: number,
-    { path, single, unnamedWorth }: Standing,
+    { path, single, unnamedWorth }: NodeContext,
   ): PlacementNode {
     const shape = this.shapes.split(children, worth, single);
     return { id: this.nodes++, path, shape, children, machines: [], unnamedWorth };
   }
 
-  private pool(members: readonly number[], { path, single, unnamedWorth }: Standing): PlacementNode {
+  private pool(members: readonly number[], { path, single, unnamedWorth }: NodeContext): PlacementNode {
     const byMachine = groupBy(members, (store) => this.stores.machines[store] ?? '');
     const machines = [...byMachine.values()];
     const sizes = machines.map(

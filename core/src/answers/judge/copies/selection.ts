@@ -39,13 +39,13 @@ export function selectionOf(members: readonly Member[], take: number): Selection
 }
 
 /** The weights of a random draw. A set's probability is proportional to the product of its domains' weights. */
-export interface Lots {
+export interface DrawWeights {
   readonly weights: readonly number[];
   /** The sum of those products over all sets. */
   readonly ways: number;
 }
 
-export function lotsOf(candidates: readonly Candidates[], take: number, even: boolean): Lots {
+export function drawWeightsOf(candidates: readonly Candidates[], take: number, even: boolean): DrawWeights {
   const weights = even ? candidates.map(() => 1) : weightsFor(candidates, take);
   return { weights, ways: combinationsOf(weighted(candidates, weights), take)[take] ?? 0 };
 }

@@ -1,5 +1,5 @@
 import { cached } from '../../../base/collections/maps';
-import { type Candidates, type Lots, lotsOf, type Member, selectionOf } from './selection';
+import { type Candidates, type DrawWeights, drawWeightsOf, type Member, selectionOf } from './selection';
 import type { Group, Shape, Split } from './shape';
 
 /**
@@ -32,7 +32,7 @@ export interface FreeGroup extends Candidates {
  */
 export class Spreads {
   private readonly spreads = new Map<string, Spread>();
-  private readonly lots = new Map<string, Lots>();
+  private readonly lots = new Map<string, DrawWeights>();
   private readonly scores = new Map<string, number>();
   private readonly evens = new Map<string, boolean>();
   private readonly known = new Map<string, boolean>();
@@ -42,10 +42,10 @@ export class Spreads {
   }
 
   /** Returns the weights for drawing the free domains. They are computed on demand, because unequal domains are costly. */
-  lotsOf(split: Split, copies: number): Lots {
+  drawWeightsOf(split: Split, copies: number): DrawWeights {
     return cached(this.lots, `${split.id} ${copies}`, () => {
       const { free, take, even } = this.of(split, copies);
-      return lotsOf(free, take, even);
+      return drawWeightsOf(free, take, even);
     });
   }
 

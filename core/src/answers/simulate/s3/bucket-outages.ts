@@ -6,7 +6,7 @@ import type { BucketOutage } from '../../../simulator/simulation/faults';
 import type { Backlog } from '../../judge/without-bucket';
 
 /** The backlog of the Write Nodes. Times are in ms from the first event. */
-export interface Gathered {
+export interface BacklogResult {
   readonly backlogBytes: Interval | null;
   readonly fullMs: Interval | null;
   /** The time at which the Write Nodes serve queries again after the last outage. */
@@ -20,11 +20,11 @@ const restartMs: Interval = { low: 0, mid: 0, high: 8 * 60_000 };
  * Returns the backlog. `untilMs` is the end that the user set. Without it, an endless outage lasts until the disk is
  * full.
  */
-export function gatheredIn(
+export function backlogDuring(
   outages: readonly BucketOutage[],
   { bytesPerSecond, roomBytes = Number.POSITIVE_INFINITY, fillsInMs, catchUp }: Backlog,
   untilMs = Number.POSITIVE_INFINITY,
-): Gathered {
+): BacklogResult {
   const ratioAt = (end: keyof Interval) =>
     catchUp === null ? Number.POSITIVE_INFINITY : (catchUp?.[end] ?? 0);
   const spans = withLag(outages, ratioAt('mid'));

@@ -10,10 +10,10 @@ import type { TiflashResult } from '../../../model/results/simulation/tiflash-re
 import { byEnd } from '../../../model/sizing/intervals';
 import { restart } from '../../../simulator/simulation/client';
 import { assumedCores, backlogOf, bucketMessages, printTimes } from '../../judge/without-bucket';
-import { tiflashDuring } from '../after-play';
+import { tiflashDuring } from '../after-simulation';
 import type { Ending } from '../ending';
 import { repairSoFar } from '../repair-result';
-import { gatheredIn } from './bucket-outages';
+import { backlogDuring } from './bucket-outages';
 import { coldCaches, handoversOf } from './cold-caches';
 
 const messages = {
@@ -59,7 +59,7 @@ export function onS3(ending: Ending, client: ClientResult): OnS3 | undefined {
     backlogBytes = null,
     fullMs = null,
     caughtUpMs,
-  } = backlog ? gatheredIn(outages, backlog, script.untilMs) : {};
+  } = backlog ? backlogDuring(outages, backlog, script.untilMs) : {};
   const backMs = client.recoveredMs === null ? null : latest([caughtUpMs, nodesBackMs(ending)]);
   const handovers = handoversOf(ending);
   const { coldBytes, warmMs } = coldCaches(ending, handovers);

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { copysetsOf } from '#core/answers/judge/copies/copyset-builder';
 import { Copysets } from '#core/answers/judge/copies/copysets';
-import { copysetsOf } from '#core/answers/judge/copies/gathered';
 import { wholeText } from '#core/base/text/tree/long-text';
 import { type PeerRole, peerRoles, type RunningRegions } from '#core/input/cluster/running';
 

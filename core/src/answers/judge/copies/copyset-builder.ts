@@ -20,7 +20,7 @@ export interface CopysetColumns {
 /** The number of low bits for a peer's role. Store and role are packed into one number, which sorts and compares fast. */
 const roleBits = 3;
 
-export class Gathered {
+export class CopysetBuilder {
   /** The packed peers of the current Region, sorted. */
   private readonly peers: number[] = [];
   private readonly packed = new Column(Uint32Array);
@@ -115,7 +115,7 @@ export function copysetsOf(
   elsewhere: ReadonlySet<number>,
   replicas: number,
 ): CopysetColumns {
-  const gathered = new Gathered();
+  const gathered = new CopysetBuilder();
   for (let region = 0; region < count; region++) {
     for (let peer = starts[region] ?? 0; peer < (starts[region + 1] ?? 0); peer++) {
       const id = stores[peer] ?? 0;

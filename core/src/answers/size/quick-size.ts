@@ -7,7 +7,7 @@ import { otherProfile } from '../../engines/formula/catalogue';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
-import type { SizeGlance } from '../../model/results/size-result';
+import type { QuickSizeResult } from '../../model/results/size-result';
 import { fillSheet } from '../../model/sizing/sheet';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
@@ -28,10 +28,10 @@ const ownFigures =
  * Returns a subset of `sizeCluster` for the usual horizon. It leaves out what needs further searches: the ranges of
  * the counts, the counts of the other profile, and what to measure next.
  */
-export function glanceAtSize(
+export function quickSize(
   described: Description,
   options: Omit<CurveOptions, 'horizon'> & { readonly language: Language },
-): Result<SizeGlance> {
+): Result<QuickSizeResult> {
   const { language, today } = options;
   const { demand } = described;
   const counters = countersOf(described, demand);
@@ -46,7 +46,7 @@ export function glanceAtSize(
   const other = otherProfile(profile);
   const context = figureContextOf(described, language);
   const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
-  const result: Unrendered<SizeGlance> = {
+  const result: Unrendered<QuickSizeResult> = {
     outcome: withLasting(outcome, described, orders, horizon),
     profile,
     uses,

@@ -9,13 +9,13 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Refill, Shortfall } from '../../simulator/pd/refill';
 import { togetherMessage } from '../../simulator/pd/together';
-import { standing } from '../diagnosis/messages/reasons';
+import { plainReasons } from '../diagnosis/messages/reasons';
 import { repairWords } from '../diagnosis/messages/repair';
 import { obstaclesOf } from '../diagnosis/repair-obstacles';
 import type { SurvivalModel } from './model';
 
 /** A hindered repair. `blocked`: copies stay missing. `same-machine`: full disks force two copies onto one machine. */
-export interface HeldUp {
+export interface RepairProblem {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
   /** The fraction of Regions that stay one copy short, if the simulation of the disks decided the outcome. */
@@ -25,16 +25,16 @@ export interface HeldUp {
 }
 
 /** The cached simulations for each layout of Regions. Different levels ask about the same sets of stores. */
-const plays = remembered((_: Refill) => new Map<string, HeldUp | undefined>());
+const simulations = remembered((_: Refill) => new Map<string, RepairProblem | undefined>());
 
 /** Returns the setting that stops all repair, or undefined if there is none. */
 export function repairStop({
   view,
 }: Description): { readonly setting: string; readonly why: Message } | undefined {
   const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
-  if (haltScheduling) return { setting: 'halt-scheduling', why: message(standing.halted) };
+  if (haltScheduling) return { setting: 'halt-scheduling', why: message(plainReasons.halted) };
   return replicaScheduleLimit === 0
-    ? { setting: 'replica-schedule-limit 0', why: message(standing['replica-limit-zero']) }
+    ? { setting: 'replica-schedule-limit 0', why: message(plainReasons['replica-limit-zero']) }
     : undefined;
 }
 
@@ -42,36 +42,39 @@ export function repairStop({
  * Returns what hinders the repair after the TiKV stores with the indexes `failed` are lost. Returns undefined if all
  * copies are rebuilt, each on its own machine.
  */
-export function heldUp(model: SurvivalModel, failed: ReadonlySet<number>): HeldUp | undefined {
+export function repairProblem(model: SurvivalModel, failed: ReadonlySet<number>): RepairProblem | undefined {
   const { cluster, where, data } = model;
   const why = repairStop(cluster)?.why;
   if (why !== undefined) return { outcome: 'blocked', why };
   const lost = new Set([...failed].flatMap((index) => where.stores[index] ?? []));
   const isAmple = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
-  return isAmple ? undefined : play(model, lost, data.parts);
+  return isAmple ? undefined : simulateRepair(model, lost, data.parts);
 }
 
 /** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
 export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
-  return play(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
+  return simulateRepair(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
 }
 
-function play(
+function simulateRepair(
   { cluster, refill: make }: SurvivalModel,
   lost: ReadonlySet<Node>,
   parts: ReadonlySet<number>,
-): HeldUp | undefined {
+): RepairProblem | undefined {
   const refill = make();
   if (refill === undefined) return undefined;
   const gone = cluster.stores.flatMap(({ node }, place) =>
     node.role === 'tikv' && lost.has(node) ? place : [],
   );
-  return cached(plays(refill), JSON.stringify([gone, [...parts]]), () =>
-    played(cluster, refill.after(gone, parts)),
+  return cached(simulations(refill), JSON.stringify([gone, [...parts]]), () =>
+    problemOf(cluster, refill.after(gone, parts)),
   );
 }
 
-function played(cluster: Description, { world, lacking, regions, together }: Shortfall): HeldUp | undefined {
+function problemOf(
+  cluster: Description,
+  { world, lacking, regions, together }: Shortfall,
+): RepairProblem | undefined {
   if (lacking.length === 0) {
     const [why] = togetherMessage(together);
     return why === undefined ? undefined : { outcome: 'same-machine', why };

@@ -6,7 +6,7 @@ import { roomUpTo } from '../../simulator/pd/any-room';
 import { breachesOf } from '../conditions/breaches';
 import { repairWords } from '../diagnosis/messages/repair';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
-import { duringOperations } from '../simulate/after-play';
+import { duringOperations } from '../simulate/after-simulation';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
 import { moreSpace, storesNeeded } from './end';
@@ -36,7 +36,7 @@ const meanwhile = tr('While a node restarts in step {n}, {why}.');
 const askedMost = 200;
 
 /** Refuses the first step that never ends or that makes Regions lose their quorum. */
-export function judgePlay(book: Runbook, ending: Ending): void {
+export function judgeSimulation(book: Runbook, ending: Ending): void {
   const { stage, operations } = ending;
   const stepOf = (at: number) =>
     book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));

@@ -10,18 +10,18 @@ import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
 import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
+import { CopysetBuilder } from './copyset-builder';
 import { Copysets } from './copysets';
-import { Gathered } from './gathered';
 
 /** The inputs of a sample. The stores are in the model's order and hold none of the data yet. */
-export interface SteadySpec extends Omit<EmptyStores, 'disks'> {
+export interface RegionSampleSpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
   readonly rules: readonly Rule[];
   /** The stores that count as failed in every failure. */
   readonly down: ReadonlySet<number>;
 }
 
-export interface Steady {
+export interface RegionSample {
   readonly copysets: Copysets;
   /** The number of Regions in the sample. */
   readonly count: number;
@@ -44,16 +44,16 @@ export const sampledStoresMax = 2000;
 const slice = 2048;
 
 /** A cache of recent samples, keyed by all their inputs. A cluster is judged repeatedly while it is edited. */
-const kept = new Map<string, Steady>();
+const kept = new Map<string, RegionSample>();
 /** The maximum number of Regions in the cache, which amounts to some tens of MiB. */
 const keptRegionsMax = 8 * regionsMin;
 
 /** Returns the sample for these stores, yielding every few milliseconds. */
-export function* settling(spec: SteadySpec): Generator<void, Steady> {
+export function* settling(spec: RegionSampleSpec): Generator<void, RegionSample> {
   const key = keyOf(spec);
   const known = kept.get(key);
   if (known !== undefined) return known;
-  const made = yield* makeSteady(spec);
+  const made = yield* makeSample(spec);
   kept.set(key, made);
   let regions = [...kept.values()].reduce((sum, { count }) => sum + count, 0);
   for (const [oldest, { count }] of kept) {
@@ -64,7 +64,7 @@ export function* settling(spec: SteadySpec): Generator<void, Steady> {
   return made;
 }
 
-function keyOf({ config, stores, rules, dataBytes, peers, isAllData, down }: SteadySpec): string {
+function keyOf({ config, stores, rules, dataBytes, peers, isAllData, down }: RegionSampleSpec): string {
   const placed = stores.map((store) => [store.labels, kindOf(store), store.leaderWeight]);
   return JSON.stringify([
     config.schedule,
@@ -78,7 +78,7 @@ function keyOf({ config, stores, rules, dataBytes, peers, isAllData, down }: Ste
   ]);
 }
 
-function* makeSteady(spec: SteadySpec): Generator<void, Steady> {
+function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
   const { config, stores, rules, down } = spec;
   const count = Math.min(regionsMax, Math.max(regionsMin, stores.length * regionsPerStore));
   const sample = yield* samplingOf(config, spec, rules, count);
@@ -90,14 +90,14 @@ function* counted(
   { rows }: Sample,
   allowsWitness: boolean,
   down: ReadonlySet<number>,
-): Generator<void, Omit<Steady, 'count' | 'stuckShare'>> {
+): Generator<void, Omit<RegionSample, 'count' | 'stuckShare'>> {
   const roles = rows.ruleOf.map(({ rule }) => {
     const full = rule.role === 'learner' ? 'learner' : 'voter';
     return peerRoles.indexOf(rule.isWitness && allowsWitness ? 'witness' : full);
   });
   const isVoter = rows.ruleOf.map(({ rule }) => rule.role !== 'learner');
   const wanted = isVoter.filter(Boolean).length;
-  const gathered = new Gathered();
+  const gathered = new CopysetBuilder();
   const voters = new Array<number>(rows.stores).fill(0);
   let fewest = wanted;
   for (let row = 0; row < rows.count; row++) {
@@ -122,7 +122,7 @@ function* counted(
 }
 
 /** Returns twice the standard deviation of a fraction that was averaged over `failures` equivalent failures. */
-export function spreadOf({ count }: Steady, share: number, failures: number): number {
+export function spreadOf({ count }: RegionSample, share: number, failures: number): number {
   if (share <= 0 || share >= 1) return 0;
   // Many equivalent failures hit the same Regions, so at most 1 / share of them count as independent.
   const independent = Math.max(1, Math.min(failures, 1 / share));

@@ -16,20 +16,20 @@ import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss } from '../conditions/breaches';
 import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
-import { repairStop } from '../judge/held-up';
 import { afterNamedLoss } from '../judge/losses';
+import { repairStop } from '../judge/repair-problem';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { workLoadOf } from './load';
 import { recoveryHeadline } from './recovery';
 
-type Played = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
+type SimulatedFigures = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
 /**
  * Returns the state after a simulation. A single lasting loss uses the same state as every other command, because a
  * sample of Regions could put a disk on the other side of a limit. Any other script is judged by its worst moment.
  */
-export function afterPlay(ending: Ending, played: Played): AfterLoss {
+export function afterSimulation(ending: Ending, played: SimulatedFigures): AfterLoss {
   const loss = oneLossOf(ending.script);
   return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstOf(ending, played);
 }
@@ -41,7 +41,7 @@ export function oneLossOf({ steps: [step, other], writing }: Script): Failure | 
     : undefined;
 }
 
-function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played): AfterLoss {
+function worstOf(ending: Ending, { unavailable, outage, load, repair }: SimulatedFigures): AfterLoss {
   const { script, stage, last, failures } = ending;
   const cluster = script.start;
   const undecided = undecidedRoles(ending);
