@@ -1,4 +1,4 @@
-/** Files that are about a TiDB cluster but are not read, and what to give in their place. */
+/** Recognizes files about a TiDB cluster that Regionwise cannot read, and tells the user what to provide instead. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 
@@ -11,7 +11,7 @@ const messages = {
   ),
 };
 
-/** Undefined for any other text. */
+/** Returns the advice for Helm values or a YAML list of Pods, and undefined for any other text. */
 export function insteadOf(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))

@@ -1,4 +1,7 @@
-/** What pasted output, a schema or a running cluster says. Each source gives a part; what it does not say is absent. */
+/**
+ * Defines the facts that an import collects from pasted output, a schema or a running cluster. Each source provides
+ * some fields and leaves the others undefined.
+ */
 
 import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -8,23 +11,23 @@ import type { DumpKind } from '../formats/pd/kind';
 import type { Script } from './schema/script';
 
 export interface Inventory {
-  /** As TiUP or Kubernetes knows the cluster. */
+  /** The cluster's name in TiUP or Kubernetes. */
   readonly name?: string;
-  /** Present where the nodes are Pods; empty where their namespace is not known. */
+  /** Defined if the nodes are Pods. Empty if their namespace is unknown. */
   readonly namespace?: string;
-  /** Of TiDB, with its `v`. */
+  /** The version of TiDB, with a leading `v`. */
   readonly version?: string;
   readonly hasTls?: boolean;
-  /** Those of TiUP's section `monitored`. */
+  /** The ports of TiUP's section `monitored`. */
   readonly exporterPorts?: Ports;
   readonly nodes?: readonly ImportedNode[];
   /** The labels of Kubernetes Nodes, by their names. */
   readonly machines?: ReadonlyMap<string, Labels>;
-  /** Their sizes. */
+  /** The tables with their sizes. */
   readonly tables?: readonly ImportedTable[];
-  /** Statements about tables. They have their meaning only after those of the files before. */
+  /** The statements about tables. They must be applied after the statements of earlier files. */
   readonly script?: Script;
-  /** Files for `state/`, as pd-ctl prints them. */
+  /** The files for `state/`, in the format that pd-ctl prints. */
   readonly dumps?: readonly ImportedDump[];
   readonly measured?: readonly Measurement[];
   readonly warnings?: readonly Message[];
@@ -32,10 +35,10 @@ export interface Inventory {
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** By TiUP's keys, such as `status_port`. */
+/** Port numbers by TiUP's keys, such as `status_port`. */
 export type Ports = Readonly<Record<string, number>>;
 
-/** A TidbCluster. Its namespace is empty where no source names it. */
+/** The TidbCluster that owns a Pod. The namespace is empty if no source names it. */
 export interface PodOwner {
   readonly name: string;
   readonly namespace: string;
@@ -43,76 +46,76 @@ export interface PodOwner {
 
 export interface ImportedNode {
   readonly component: Role;
-  /** `HOST:PORT` as the source has it, or the name of a Pod. TiFlash may go by its port 9000 or 3930. */
+  /** `HOST:PORT` as in the source, or the name of a Pod. TiFlash may be listed with its port 9000 or 3930. */
   readonly address: string;
-  /** Its other ports. */
+  /** The node's other ports. */
   readonly ports?: Ports;
   /** The less likely reading of TiFlash's ports, whose order depends on TiUP's version. */
   readonly portsOtherwise?: Ports;
-  /** Of a PD member. */
+  /** The name of a PD member. */
   readonly name?: string;
-  /** The PD member that leads. */
+  /** True for the PD leader. */
   readonly isLeader?: true;
   readonly tiflashMode?: 'write' | 'compute';
   /** The Kubernetes Node of a Pod. */
   readonly machine?: string;
-  /** Of a Pod, once the sources are merged: its TidbCluster, and the failure domains of its Node. */
+  /** The TidbCluster of a Pod, and the failure domains of its Node. Both are set when the sources are merged. */
   readonly owner?: PodOwner;
   readonly place?: Labels;
   readonly labels?: Labels;
-  /** In the source's own word: `Up`, `Pending Offline`, `CrashLoopBackOff`. */
+  /** The state as the source spells it, such as `Up`, `Pending Offline` or `CrashLoopBackOff`. */
   readonly state?: string;
   /** The state in a dump that the import keeps. */
   readonly dumpedState?: RunningStoreState;
   readonly dataDir?: string;
   readonly deployDir?: string;
-  /** Of its machine. */
+  /** The physical cores of the node's machine. */
   readonly physicalCores?: number;
   /** The logical cores and the bytes that the process may use. */
   readonly cores?: number;
   readonly memoryBytes?: number;
-  /** The size of its data disk. */
+  /** The size of the node's data disk. */
   readonly diskBytes?: number;
-  /** All disks of its machine, where nothing marks the data disk. */
+  /** All disks of the node's machine, if the source does not identify the data disk. */
   readonly disks?: readonly { readonly path: string; readonly bytes: number }[];
 }
 
 export interface ImportedTable {
-  /** `database.table` where the source names the database. */
+  /** The table's name, as `database.table` if the source names the database. */
   readonly name: string;
   readonly rows?: number;
   readonly rowBytes?: number;
-  /** Data and indexes, as the source reports them. */
+  /** The size of the data and the indexes, as the source reports it. */
   readonly dataBytes?: number;
-  /** Secondary indexes. */
+  /** The number of secondary indexes. */
   readonly indexes?: number;
-  /** A word of the plan's `workload.tables[].primary`. */
+  /** A value of the plan's `workload.tables[].primary`. */
   readonly primary?: string;
   readonly clustered?: boolean;
   readonly partitions?: number;
-  /** Its TiFlash replicas, if it has any. */
+  /** The number of TiFlash replicas, if the table has any. */
   readonly tiflash?: number;
-  /** The name of its placement policy. */
+  /** The name of the table's placement policy. */
   readonly policy?: string;
-  /** Who counted the bytes: InnoDB counts pages, and TiDB's statistics count values. */
+  /** The source of the byte counts. InnoDB counts pages, and TiDB's statistics count values. */
   readonly countedBy?: 'innodb' | 'tidb';
 }
 
 export interface ImportedDump {
   readonly kind: DumpKind;
-  /** JSON. A list of Regions comes in parts, to be written one after another. */
+  /** The JSON text. A list of Regions comes in pieces, which are written in order. */
   readonly text: string | Iterable<string>;
-  /** Made from other output, which tells less. PD's own dump of the kind outranks it. */
+  /** True if the dump was built from other, less detailed output. PD's own dump of the same kind overrides it. */
   readonly isDerived?: true;
 }
 
-/** A value for the plan. */
+/** A measured value for the plan. */
 export interface Measurement {
-  /** Its path in the plan, such as `workload.qps`. */
+  /** The path in the plan, such as `workload.qps`. */
   readonly key: string;
-  /** As the plan writes it, with its unit. */
+  /** The value as the plan writes it, with its unit. */
   readonly value: string;
-  /** Where it is from and when, for the comment beside it. */
+  /** The source and time of the measurement, for the comment beside the value. */
   readonly source: Message;
 }
 

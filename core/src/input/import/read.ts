@@ -1,4 +1,4 @@
-/** The one entry for a file or a paste: finds the output of each command in it, by content. */
+/** Reads a file or a paste for an import. It finds the output of each command by its content. */
 
 import { message } from '../../base/messages/message';
 import { readDisplay } from './cluster/display';
@@ -18,23 +18,23 @@ import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './term
 import { withinLineLimit } from './terminal/long-text';
 import { messages } from './terminal/messages';
 
-/** Enough for a banner and a few commands before the first output that is known. */
+/** How many characters `looksPasted` reads. They cover a banner and a few commands before the first known output. */
 const headLength = 16_384;
-/** The result of this query has known columns, unless it breaks off among them. */
+/** Matches a query whose result has known columns. Unknown columns then mean that the result is truncated. */
 const wholeTable = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
-/** Most lines of a schema begin like this, and no prompt or output does. */
+/** Matches the start of most lines of a schema. No prompt or other output begins this way. */
 const schemaLine = /^(?:$|[ )]|--(?: |$)|\/\*|CREATE TABLE `|DROP )/;
 const statementColumns = ['create table', 'create policy', 'create database'];
 const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
 
-/** Whether a text that begins with `head` has output that `readPasted` knows. It reads 16 KiB at most. */
+/** Returns whether a text that begins with `head` has output that `readPasted` recognizes. Reads at most 16 KiB. */
 export function looksPasted(head: string): boolean {
   return readPasted(head.slice(0, headLength)) !== undefined;
 }
 
 /**
- * Reads the output of TiUP, pd-ctl, kubectl and a SQL client, and schemas. Undefined where the text has none of
- * them. Output that breaks off is a problem, and then nothing of the text is used.
+ * Reads schemas and the output of TiUP, pd-ctl, kubectl and an SQL client. Returns undefined if the text has none of
+ * them. Truncated output gives a problem, and then nothing of the text is used.
  */
 export function readPasted(text: string): Read {
   return withinLineLimit(text, readLines);
@@ -80,8 +80,8 @@ function readLines(text: string): Read {
 }
 
 /**
- * Reads a file that `readPasted` does not know as a part of a schema: placement policies alone, or a migration that only
- * changes rows. Undefined if it is no SQL.
+ * Reads SQL that `readPasted` does not recognize as a schema, such as placement policies alone or a migration that
+ * only changes rows. Returns undefined if the text is not SQL.
  */
 export function readOtherSql(path: string, text: string): Read {
   const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
@@ -110,7 +110,7 @@ function readBlock(position: Position, usedDatabase: string): Block | undefined 
   );
 }
 
-/** PARTITIONS has the same columns, with a row for each partition. */
+/** Returns whether the columns are those of TABLES. PARTITIONS has similar columns, but one row for each partition. */
 function isTables(columns: readonly string[]): boolean {
   const has = (column: string) => columns.includes(column);
   return has('table_name') && !has('partition_name') && sizeColumns.some(has);
@@ -121,7 +121,7 @@ function readSizes({ rows }: Table): Read {
   return read?.ok === false ? refused(read.problem, rows[(read.line ?? 1) - 1]?.line) : read;
 }
 
-/** `SHOW CREATE TABLE` does not name the database. The command or the prompt may. */
+/** Reads the results of `SHOW CREATE`. They do not name the database, so it is taken from the command or the prompt. */
 function readStatements({ rows }: Table, command: string, usedDatabase: string): Read {
   const named =
     /create\s+table\s+`?([^\s`.]+)`?\./i.exec(command) ?? /^(?:mysql|mariadb) \[([^\]()]+)\]>/i.exec(command);
@@ -137,7 +137,7 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
   return { ok: true, result: parts };
 }
 
-/** What is not other output may be a schema. */
+/** Reads the lines that are not part of any other output as a schema. */
 function readRest(rest: readonly Line[], hasOutput: boolean): Read {
   if (!rest.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text))) return undefined;
   return readDdl(rest, hasOutput ? { anySql: 'changes' } : {});

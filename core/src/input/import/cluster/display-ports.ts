@@ -1,4 +1,7 @@
-/** The column Ports of `tiup cluster display`. Source: TiUP, pkg/cluster/spec, `Instances` of each component. */
+/**
+ * Names the ports in the column Ports of `tiup cluster display`. Source: TiUP, pkg/cluster/spec, `Instances` of each
+ * component.
+ */
 
 import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../cluster/cluster';
@@ -15,27 +18,27 @@ const otherPorts: Partial<Record<Role, readonly string[]>> = {
 };
 
 const tiflashKeys = ['flash_service_port', 'flash_proxy_port', 'flash_proxy_status_port', 'metrics_port'];
-/** Since TiUP v1.16.1, and before it. The output does not name TiUP's version. */
+/** The order of TiFlash's ports since TiUP v1.16.1, and before it. The output does not name TiUP's version. */
 const [httpLast, httpSecond] = [
   [...tiflashKeys, 'http_port'],
   ['http_port', ...tiflashKeys],
 ];
 
-/** Since TiUP v1.16.3 they stand between Prometheus's own port and `ng_port`. */
+/** Since TiUP v1.16.3, these ports are listed between Prometheus's own port and `ng_port`. */
 const exporterKeys = ['blackbox_exporter_port', 'node_exporter_port'];
 
 export interface ListedPorts {
   readonly component: Role;
-  /** As the column has them, the node's own port first. */
+  /** The ports in the column's order, with the node's main port first. */
   readonly numbers: readonly number[];
 }
 
 interface NamedPorts extends Pick<Inventory, 'exporterPorts'> {
-  /** In the order of the rows. */
+  /** The named ports of each row, in the order of the rows. */
   readonly ofRows: readonly Pick<ImportedNode, 'ports' | 'portsOtherwise'>[];
 }
 
-/** Names the ports of all rows of one output. One TiUP printed them, so all TiFlash have the same order. */
+/** Names the ports of all rows of one output. One TiUP version printed them, so all TiFlash rows use the same order. */
 export function namePorts(rows: readonly ListedPorts[]): NamedPorts {
   const withHttp = rows.filter(
     ({ component, numbers }) => component === 'tiflash' && numbers.length > httpLast.length,
@@ -57,7 +60,7 @@ function listsExporters({ component, numbers }: ListedPorts): boolean {
   return component === 'monitoring' && numbers.length > exporterKeys.length;
 }
 
-/** Undefined stands for a port that is not the node's own. */
+/** Returns the key of each port after the first. Undefined marks an exporter's port, which is not the node's own. */
 function keysOf(row: ListedPorts): readonly (string | undefined)[] {
   if (row.component === 'monitoring')
     return listsExporters(row) ? [undefined, undefined, 'ng_port'] : ['ng_port'];
@@ -73,10 +76,13 @@ function named(numbers: readonly number[], keys: readonly (string | undefined)[]
   );
 }
 
-/** A port further than this from its default says nothing of its key. */
+/** The cap on a port's distance from its default. A larger distance is no further evidence against a key. */
 const far = 100;
 
-/** How far TiFlash's ports are from their defaults. People move all by one number, or put a digit in front. */
+/**
+ * Returns how far TiFlash's ports are from their defaults in this order of keys. A common offset or a leading digit
+ * is free.
+ */
 function oddityOf(numbers: readonly number[], keys: readonly string[]): number {
   const [moved = 0, ...offsets] = ['tcp_port', ...keys].map(
     (key, index) =>

@@ -1,4 +1,4 @@
-/** What `tiup cluster display` says, as text or as JSON. Keys are those of the JSON. */
+/** Converts the rows of `tiup cluster display`, from text or JSON, to nodes. The column keys are those of the JSON. */
 
 import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
@@ -9,7 +9,7 @@ import { messages } from '../terminal/messages';
 import { namePorts } from './display-ports';
 import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
 
-/** Undefined for a cluster of DM. */
+/** Reads the header and the rows of the output. Returns undefined for a DM cluster. */
 export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): Read {
   if ((head.get('cluster_type') ?? 'tidb') !== 'tidb') return undefined;
   const name = head.get('cluster_name');
@@ -56,7 +56,7 @@ function nodeOf(cells: Row): ImportedNode {
   };
 }
 
-/** `--labels` says `Up` of dead stores too (TiUP, api/pdapi.go), so its status is not taken. */
+/** Reads the output of `--labels`. Its status is ignored, because it shows dead stores as `Up` (TiUP, api/pdapi.go). */
 function readLabelled(head: Row, rows: Table['rows']): Inventory {
   const nodes: ImportedNode[] = [];
   let machine = '';

@@ -1,4 +1,4 @@
-/** `tiup cluster display` as text. Source: TiUP, pkg/cluster/manager/display.go. */
+/** Parses the text output of `tiup cluster display`. Source: TiUP, pkg/cluster/manager/display.go. */
 
 import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, type Row, rowOf } from '../terminal/block';
@@ -9,7 +9,7 @@ import { readDisplayRows } from './display-rows';
 const tableHeader = /^(?:ID\s+Role\s+Host|Machine\s+Port\s+Store)\s/;
 const columnName = /(?:Manage|Data|Deploy|Numa|CPU) \w+|Memory Limit|\S+/g;
 
-/** Reads from the head lines, or from the table where a selection began there. */
+/** Reads the output from its header lines, or from its table if the paste starts there. */
 export function readDisplay({ lines, at, command }: Position): Block | undefined {
   const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
   if (/^Total nodes: \d+$/.test(text(at))) return broken(lines, at, message(messages.cutDisplay));
@@ -19,7 +19,7 @@ export function readDisplay({ lines, at, command }: Position): Block | undefined
   const head = new Map<string, string>();
   let index = at;
   for (; !tableHeader.test(text(index)); index++) {
-    // `deploy` and `scale-out` print the same head above another table.
+    // `deploy` and `scale-out` print the same header lines above a different table.
     if (/^(?:Role|Type)\s+Host\s/.test(text(index))) return { end: index, read: undefined };
     if (index >= lines.length || isPrompt(text(index)))
       return broken(lines, index - 1, message(messages.cutDisplay));
@@ -46,13 +46,13 @@ export function readDisplay({ lines, at, command }: Position): Block | undefined
   return { end: index + 1, read: readDisplayRows(head, { columns, rows }, command) };
 }
 
-/** The key that the JSON has for a title. */
+/** Converts a title to the key that the JSON output uses. */
 function keyOf(title: string): string {
   return title.toLowerCase().replace(/\W/g, '_');
 }
 
 function instanceCells(header: string, row: string, count: number): string[] | undefined {
-  // The second try is for a page that collapsed the spaces, the third for empty cells.
+  // The second attempt handles a page that collapsed the spaces, and the third handles empty cells.
   const tries = [
     row.split(/\s{2,}/),
     row.match(/Pending Offline|\S+(?: \(\w+\))*/g) ?? [],
@@ -61,7 +61,7 @@ function instanceCells(header: string, row: string, count: number): string[] | u
   return tries.find((cells) => cells.length === count && cells.at(-1) !== '');
 }
 
-/** With `--labels`, a machine has a row to itself above those of its stores. */
+/** Splits a row of `--labels` into cells. Each machine has a row of its own above the rows of its stores. */
 function storeCells(row: string): string[] | undefined {
   if (/^\S+$/.test(row)) return [row];
   const [, figures, labels] = /^\s*((?:\S+\s+){7})(\{.*\})$/.exec(row) ?? [];

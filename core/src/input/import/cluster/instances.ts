@@ -1,4 +1,4 @@
-/** information_schema.CLUSTER_INFO and CLUSTER_HARDWARE, which name an instance by TYPE and INSTANCE. */
+/** Reads information_schema.CLUSTER_INFO and CLUSTER_HARDWARE, which identify an instance by TYPE and INSTANCE. */
 
 import { message } from '../../../base/messages/message';
 import type { ImportedNode, Read } from '../inventory';
@@ -7,7 +7,7 @@ import { found, type Row, refused } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { componentOf, isAddress, versionOf } from './node';
 
-/** CLUSTER_CONFIG, CLUSTER_LOG and others have TYPE and INSTANCE too. */
+/** Returns whether the columns are those of CLUSTER_INFO. Other tables, such as CLUSTER_LOG, also have TYPE and INSTANCE. */
 export function isClusterInfo(columns: readonly string[]): boolean {
   const own = ['status_address', 'version', 'git_hash', 'start_time', 'uptime', 'server_id'];
   const isOwn = columns.length === 2 || own.some((column) => columns.includes(column));
@@ -26,7 +26,7 @@ export function readClusterInfo({ rows }: Table): Read {
     const hasKey = ['tidb', 'tikv', 'tiproxy', 'tiflash'].includes(node.component);
     return hasKey && port > 0 ? { ...node, ports: { [key]: port } } : node;
   });
-  // TiDB comes last: `server-version` makes it tell any version.
+  // TiDB comes last, because its `server-version` setting can make it report any version.
   const versions = ['pd', 'tikv', 'tidb'].flatMap((type) =>
     rows
       .filter(({ cells }) => nodeOf(cells).component === type)
@@ -35,7 +35,7 @@ export function readClusterInfo({ rows }: Table): Read {
   return badInstance(rows) ?? found({ ...versions.find(({ version }) => version !== undefined), nodes });
 }
 
-/** Undefined where no row is about cores, memory or disks, as in CLUSTER_LOAD. */
+/** Reads CLUSTER_HARDWARE. Returns undefined if no row is about cores, memory or disks, as in CLUSTER_LOAD. */
 export function readHardware({ rows }: Table): Read {
   const nodes = new Map<string, ImportedNode>();
   const paths = new Map<string, string>();

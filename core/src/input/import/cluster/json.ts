@@ -1,4 +1,4 @@
-/** JSON within a paste: the answers of pd-ctl, `tiup cluster display --format json` and `kubectl get -o json`. */
+/** Reads JSON in a paste: the output of pd-ctl, `tiup cluster display --format json` and `kubectl get -o json`. */
 
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
@@ -11,14 +11,14 @@ import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
 import { isKubectlList, readKubectlList } from './kubectl-json';
 
-/** What forums and word processors make of a quotation mark. */
+/** Matches the curly quotes that forums and word processors substitute for `"`. */
 const curlyQuotes = /[“”„]/g;
 
 export function readJson({ lines, at, command }: Position): Block | undefined {
   const first = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$)).*)/s.exec(lines[at]?.text ?? '')?.[1];
   if (first === undefined) return undefined;
   const written = takeValue(first, lines, at, (line) => line);
-  // Valid JSON may have curly quotes within a string, so they count only after a fault.
+  // Valid JSON may have curly quotes inside a string, so they are replaced only after a syntax error.
   const { text, end, isWhole } =
     written.isWhole || written.text.search(curlyQuotes) < 0
       ? written
@@ -46,7 +46,10 @@ export function readJson({ lines, at, command }: Position): Block | undefined {
   return { end, read: isList ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
 }
 
-/** The JSON value that begins with `first` in the line `at`, or its text up to the line of a fault. */
+/**
+ * Returns the text of the JSON value that begins with `first` in line `at`. After a syntax error, it ends with that
+ * line.
+ */
 function takeValue(first: string, lines: readonly Line[], at: number, mend: (line: string) => string) {
   const taken = [mend(first)];
   function* following(): Generator<string, undefined> {

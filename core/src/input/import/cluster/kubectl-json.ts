@@ -1,11 +1,11 @@
-/** `kubectl get pods -o json` and `kubectl get nodes -o json`. */
+/** Reads the output of `kubectl get pods -o json` and `kubectl get nodes -o json`. */
 
 import { asArray, asObject, type Json, valueAt } from '../../../base/text/json/value';
 import type { Labels, Read } from '../inventory';
 import { found, type Row } from '../terminal/block';
 import { readPods } from './pods';
 
-/** Whether JSON, whole or not, begins as a list of Pods or Nodes. */
+/** Returns whether a JSON text, even a truncated one, begins like a list of Pods or Nodes. */
 export function isKubectlList(text: string): boolean {
   return (
     /^\{\s*"(?:apiVersion|kind)"/.test(text) &&
@@ -14,7 +14,7 @@ export function isKubectlList(text: string): boolean {
   );
 }
 
-/** Undefined where the list has no Node, and no Pod of a TiDB cluster. */
+/** Reads a list of Pods and Nodes. Returns undefined if it has neither a Node nor a Pod of a TiDB cluster. */
 export function readKubectlList(root: Json, line: number): Read {
   const ofKind = (kind: string) =>
     asArray(valueAt(root, ['items'])).filter((item) => textAt(item, 'kind') === kind);
@@ -24,7 +24,7 @@ export function readKubectlList(root: Json, line: number): Read {
   return machines.size === 0 || pods?.ok === false ? pods : found(...(pods?.result ?? []), { machines });
 }
 
-/** A Pod as kubectl's table shows it (Kubernetes, printers.go, printPod). */
+/** Returns the cells that kubectl's table would show for a Pod (Kubernetes, printers.go, printPod). */
 function cellsOf(pod: Json): Row {
   const containers = asArray(valueAt(pod, ['status', 'containerStatuses']));
   const ready = containers.filter((container) => valueAt(container, ['ready']) === true);
@@ -36,7 +36,7 @@ function cellsOf(pod: Json): Row {
     ),
     textAt(pod, 'status', 'phase'),
   ].filter(Boolean);
-  // The containers of a Pod on a lost Node stay ready. Only its condition changes.
+  // The containers of a Pod on a lost Node stay ready. Only the Pod's condition changes.
   const isUnready = asArray(valueAt(pod, ['status', 'conditions'])).some(
     (condition) => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') !== 'True',
   );

@@ -1,4 +1,4 @@
-/** `kubectl get pods` and `kubectl get nodes`. */
+/** Parses the tables of `kubectl get pods` and `kubectl get nodes`. */
 
 import { message } from '../../../base/messages/message';
 import type { Labels } from '../inventory';
@@ -29,7 +29,7 @@ export function readKubectl({ lines, at, command }: Position): Block | undefined
   for (; index < lines.length; index = nextFilled(lines, index + 1)) {
     const { text = '', number = 0 } = lines[index] ?? {};
     if (!row.test(text) || isPrompt(text)) {
-      // The start of a row, which only its place below another row shows.
+      // A line directly below a row may be the truncated start of another row.
       const isStart =
         /^[a-z\d][a-z\d.-]*(?:\s{2,}\S+){0,2}\s*$/.test(text) && !isBlank(lines[index - 1]?.text ?? '');
       const next = endOfNotes(lines, index, (line) => row.test(line) || /^NAME/.test(line));
@@ -49,7 +49,7 @@ export function readKubectl({ lines, at, command }: Position): Block | undefined
   }
   if (rows.length === 0) return broken(lines, at, message(messages.badRow));
   if (isPods) return withOpenEnd(lines, { end: index, read: readPods({ columns, rows }, command) });
-  // Columns of `-L` may be blank, so only their place tells them apart.
+  // The columns of `-L` may be blank, so they are identified by position.
   const added = /\S \S/.test(header)
     ? []
     : namesIn(header)
@@ -65,7 +65,7 @@ function namesIn(header: string): string[] {
   return header.toLowerCase().match(/nominated node|readiness gates|\S+/g) ?? [];
 }
 
-/** `-L` names a column after the last part of the label's key. The command has the whole key. */
+/** Returns a Node's labels. `-L` names a column after the last part of the key, so the full key comes from the command. */
 function machineLabels(cells: Row, added: readonly string[], command: string): Labels {
   const asked = [...command.matchAll(/\s(?:-L|--label-columns)[= ]?['"]?([\w./,-]+)/g)].flatMap(
     ([, list = '']) => list.split(','),

@@ -1,4 +1,4 @@
-/** The words that the sources have for a node. */
+/** Converts the names, versions and labels that imported sources use for a node. */
 
 import type { Role } from '../../cluster/cluster';
 import type { ImportedNode, Labels } from '../inventory';
@@ -23,7 +23,7 @@ const roles = new Map<string, Role>([
   ['prometheus', 'monitoring'],
 ]);
 
-/** By the name that TiUP, SQL or a Pod has for it. */
+/** Returns the role for a component's name in TiUP, in SQL or in a Pod's name. */
 export function componentOf(name: string): Role {
   return roles.get(name.toLowerCase()) ?? 'other';
 }
@@ -32,13 +32,13 @@ export function isAddress(text: string): boolean {
   return /^\S+:\d{1,5}$/.test(text);
 }
 
-/** `v8.5.1` of `8.5.1`, and of the `8.0.11-TiDB-v8.5.1` that TiDB tells its clients. */
+/** Extracts a version such as `v8.5.1` from `8.5.1`, or from the `8.0.11-TiDB-v8.5.1` that TiDB reports to clients. */
 export function versionOf(text: string | undefined): { version?: string } {
   const version = /^(?:.*-TiDB-)?v?(\d+\.\d+\.\d+\S*)$/.exec(text ?? '')?.[1];
   return version === undefined ? {} : { version: `v${version}` };
 }
 
-/** A store is TiFlash by its label `engine`, which is no place. */
+/** Returns the node of a store. The label `engine` marks TiFlash, and is dropped because it is not a location. */
 export function storeNode(address: string, all: Labels): ImportedNode {
   const { engine, engine_role: engineRole, ...labels } = all;
   if (!engine?.startsWith('tiflash')) return { component: 'tikv', address, labels: all };
@@ -46,7 +46,7 @@ export function storeNode(address: string, all: Labels): ImportedNode {
   return { component: 'tiflash', address, labels, ...(mode === undefined ? {} : { tiflashMode: mode }) };
 }
 
-/** Labels from a list such as `a=1,b=2`. */
+/** Parses labels from a list such as `a=1,b=2`. */
 export function labelsOf(list: string, separator: string): Labels {
   return Object.fromEntries(
     list.split(',').flatMap((pair) => {

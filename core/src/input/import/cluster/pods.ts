@@ -1,4 +1,4 @@
-/** The Pods of a TiDB cluster among those that kubectl lists. */
+/** Finds the Pods of TiDB clusters among the Pods that kubectl lists. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
@@ -8,7 +8,7 @@ import { found, type Row, refused } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { componentOf, labelsOf } from './node';
 
-/** TiDB Operator v1 has `CLUSTER-tikv-0`. v2 has `GROUP-tikv-` and six letters or digits, and no cluster in the name. */
+/** Matches a Pod's name. TiDB Operator v1 uses `CLUSTER-tikv-0`. v2 uses `GROUP-tikv-` and six letters or digits. */
 const podName = /^(.+)-(pd|tidb|tikv|tiflash|tiproxy|ticdc|pump|tso|scheduling)-(?:(\d{1,4})|[a-z\d]{6})$/;
 
 interface Pod {
@@ -18,11 +18,11 @@ interface Pod {
   readonly prefix: string;
 }
 
-/** One part for each TidbCluster. Undefined where no Pod is of a TiDB cluster. */
+/** Returns one inventory for each cluster, or undefined if no Pod belongs to a TiDB cluster. */
 export function readPods({ rows }: Table, command: string): Read {
   const asked = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
   const named = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
-  // `my-tidb-client` looks like a Pod of v2. It is one only beside a PD or a TiKV of v2.
+  // `my-tidb-client` looks like a Pod of v2. Accept such a name only if its namespace has a PD or a TiKV of v2.
   const storing = named.filter(
     ({ cluster, node }) => cluster === undefined && /^(?:pd|tikv)$/.test(node.component),
   );
@@ -57,7 +57,7 @@ function podOf(cells: Row, namespace: string): Pod | undefined {
   const node: ImportedNode = {
     component: componentOf(component),
     address,
-    // A Pod that runs but is not ready serves nobody.
+    // A Pod that runs but is not ready serves no requests.
     state: status === 'Running' && ready !== containers ? 'NotReady' : status,
     ...(machine === '<none>' ? {} : { machine }),
   };

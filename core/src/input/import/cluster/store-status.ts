@@ -1,4 +1,4 @@
-/** information_schema.TIKV_STORE_STATUS, which is PD's list of stores. */
+/** Reads information_schema.TIKV_STORE_STATUS, which is PD's list of stores. */
 
 import { message } from '../../../base/messages/message';
 import { isObject, parseJsonValue } from '../../../base/text/json/value';
@@ -32,7 +32,7 @@ export function isStoreStatus(columns: readonly string[]): boolean {
   );
 }
 
-/** The stores as nodes, and as a dump where they have their ids. Times are left out: SQL gives them without a zone. */
+/** Returns the stores as nodes, and also as a dump if they have ids. Times are omitted, because SQL prints no time zone. */
 export function readStoreStatus({ columns, rows }: Table): Read {
   for (const { cells, line } of rows) {
     for (const [column, isValid] of Object.entries(checks)) {
@@ -64,7 +64,7 @@ function storeOf(cells: Row) {
   const address = cells.get('address') ?? '';
   const byPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
   const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : byPort;
-  // The number is 0 for Down and Disconnected too.
+  // STORE_STATE is 0 for Up, Down and Disconnected alike, so 0 gives no state.
   const state =
     cellOf(cells, 'store_state_name') ??
     [undefined, 'Offline', 'Tombstone'][numberOf(cells, 'store_state') ?? 0];
@@ -94,7 +94,7 @@ function storeOf(cells: Row) {
   return { node, entry: { store, status } };
 }
 
-/** `[{"key": "zone", "value": "a"}]` or `null`; undefined for anything else. */
+/** Parses `[{"key": "zone", "value": "a"}]` or `null`. Returns undefined for any other text. */
 function labelsIn(text: string): Labels | undefined {
   if (/^(?:null)?$/i.test(text)) return {};
   const list = parseJsonValue(text);

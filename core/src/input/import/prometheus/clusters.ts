@@ -1,21 +1,24 @@
-/** Which cluster of a Prometheus is meant. */
+/** Selects one cluster among those that a Prometheus monitors. */
 
 import { type Message, message } from '../../../base/messages/message';
 import { messages } from './messages';
 import type { Asking, Series } from './query';
 
 export interface MonitoredCluster {
-  /** What selects its metrics. */
+  /** The labels that select the cluster's metrics. */
   readonly labels: Readonly<Record<string, string>>;
-  /** Of TiDB Operator's cluster. */
+  /** The namespace of a cluster that TiDB Operator manages. */
   readonly namespace: string | undefined;
   readonly name: string | undefined;
 }
 
-/** TiDB Operator sets `tidb_cluster`. TiUP's `cluster` shows only where one Prometheus collects from several. */
+/**
+ * The labels that name a cluster. TiDB Operator sets `tidb_cluster`. TiUP's `cluster` appears only if one Prometheus
+ * collects from several.
+ */
 const namingLabels = ['k8s_cluster', 'tidb_cluster', 'cluster'];
 
-/** The cluster with that name, or the only one. Otherwise a message that lists them. */
+/** Returns the cluster with this name, or the only cluster. Otherwise returns a message that lists the clusters. */
 export function* chooseCluster(wanted: string | undefined): Asking<MonitoredCluster | Message> {
   const metrics = '{__name__=~"tidb_server_maxprocs|tidb_executor_statement_total|tikv_store_size_bytes"}';
   const all = yield { query: `count by (${namingLabels.join(', ')}, kubernetes_namespace) (${metrics})` };

@@ -1,4 +1,4 @@
-/** How much data a cluster holds, and how fast that grows. */
+/** Measures how much data a cluster holds, and how fast the data grows. */
 
 import { printBytes, printDuration } from '../../../base/units/print';
 import { messages } from './messages';
@@ -12,7 +12,7 @@ const storeSize = 'tikv_store_size_bytes';
 
 /** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
 export function* measureData(survey: Survey): Asking<void> {
-  // PD's sizes of leaders are one copy before compression, in MiB. A former leader of PD may still report them.
+  // PD's leader sizes are one copy before compression, in MiB. `max` removes duplicates from a former PD leader.
   const logical = `sum(max by (store) (${survey.select(storeStatus, { type: 'leader_size' })})) * ${mib} > 0`;
   const used = survey.once(survey.select(storeSize, { type: 'used' }));
   const regions = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
@@ -38,7 +38,7 @@ interface History {
   readonly step: number;
 }
 
-/** A history that is much shorter than the days asked for has few samples. Then its own time is asked for again. */
+/** Queries the history of a value. If it covers less than half of the period, queries that part again with a finer step. */
 function* historyOf(query: string, { start, now }: Survey): Asking<History | undefined> {
   function* since(from: number): Asking<History | undefined> {
     const step = Math.max(1, Math.ceil((now - from) / pointsMost));
@@ -54,7 +54,10 @@ function* historyOf(query: string, { start, now }: Survey): Asking<History | und
   }
 }
 
-/** Bytes on disk are not the plan's bytes, so their growth is given as a share. */
+/**
+ * Records `workload.growth`. Bytes on disk differ from the plan's logical bytes, so their growth is given as a
+ * percentage.
+ */
 function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolean): void {
   // One sample covers no time, however long the step is.
   const covered = (samples.length - 1) * step + Math.min(step, 3600);
@@ -76,7 +79,7 @@ function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolea
     metric: isLogical ? storeStatus : storeSize,
     since,
   });
-  // A step in the history shows as a slope that its halves do not have.
+  // A jump in the history gives the whole a slope that its two halves do not have.
   const middle = samples.length >> 1;
   const halves = [samples.slice(0, middle), samples.slice(middle)];
   const noise = (0.01 * last) / covered;
@@ -88,15 +91,15 @@ function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolea
 }
 
 interface Line {
-  /** Change of the value in a second. */
+  /** The change of the value per second. */
   readonly slope: number;
   /** The line's value at the last sample. */
   readonly last: number;
 }
 
 /**
- * The line of Theil and Sen: the median of the slopes between all pairs of samples. Gaps and a few wild samples do not
- * move it. It needs two samples at different times, and its work grows with the square of their number.
+ * Fits a Theil-Sen line, whose slope is the median of the slopes between all pairs of samples. It is robust to gaps
+ * and outliers. It needs two samples at different times, and takes quadratic time.
  */
 function fitLine(samples: readonly Sample[]): Line {
   const slope = median(

@@ -1,4 +1,4 @@
-/** The peak of the queries, and what the cluster did then. */
+/** Measures the peak query rate, and the cluster's load at that peak. */
 
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
@@ -10,10 +10,10 @@ import { dateOf, daySeconds, type Survey, timeOf } from './survey';
 
 const statements = 'tidb_executor_statement_total';
 const step = 300;
-/** Short enough that one query stays far below Prometheus's limits of steps, samples and time. */
+/** The period of one range query. It keeps the query far below Prometheus's limits on steps, samples and time. */
 const partSeconds = 3 * daySeconds;
 
-/** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at those queries. */
+/** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at the peak. */
 export function* measureLoad(survey: Survey, { cores, counts }: Machines): Asking<void> {
   const ratesOf = (metric: string) => survey.once(`rate(${survey.select(metric)}[${step}s])`);
   const rates = ratesOf(statements);
@@ -51,7 +51,7 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Askin
     const count = counts.get(role) ?? 0;
     if (byInstance.size > count)
       survey.warn(messages.fewerNodes, { name: roleName(role), before: byInstance.size, count, key });
-    // The plan's share is of today's machines, also where the cluster was resized since the peak.
+    // The plan's share refers to today's machines, even if the cluster was resized since the peak.
     const args = { used: printNumber(used), cores: all };
     if (used > 0)
       survey.add(key, printShare(Math.min(1, used / all), 'exact').text, messages.cpuAtPeak, args);
@@ -60,8 +60,9 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Askin
 }
 
 /**
- * The share of statements that do not write, from their rates by type. The cost of a write is fitted to sysbench, which
- * counts BEGIN and COMMIT as writes. So they count here too, but at most two for each statement that changes rows.
+ * Returns the share of statements that do not write, from their rates by type. The cost of a write is fitted to
+ * sysbench, which counts BEGIN and COMMIT as writes. They count here too, but at most two for each statement that
+ * changes rows.
  */
 export function readShare(rates: ReadonlyMap<string, number>): number {
   const rateOf = (types: Iterable<string>) => sum([...types].map((type) => rates.get(type) ?? 0));

@@ -1,4 +1,4 @@
-/** The machines of TiDB and TiKV, as their metrics show them now. */
+/** Measures the current hardware of TiDB and TiKV from their metrics. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
@@ -11,21 +11,21 @@ import { daySeconds, type Survey } from './survey';
 const measuredRoles = ['tidb', 'tikv'] as const;
 export type MeasuredRole = (typeof measuredRoles)[number];
 
-/** The cores that a process may use. Only that component has the metric, so it also finds the component's instances. */
+/** The metric of the cores that a process may use. Only that component has it, so it also identifies the instances. */
 export const coresMetric = { tidb: 'tidb_server_maxprocs', tikv: 'tikv_server_cpu_cores_quota' } as const;
 
 export interface Machines {
-  /** The cores of all machines of a component, as the plan has them. */
+  /** The total cores of each component's machines, as written to the plan. */
   readonly cores: ReadonlyMap<MeasuredRole, number>;
-  /** The instances of a component, with those that are down. */
+  /** The number of instances of each component, including those that are down. */
   readonly counts: ReadonlyMap<MeasuredRole, number>;
-  /** `HOST:STATUS_PORT`, or the names of Pods. */
+  /** The TiDB instances, as `HOST:STATUS_PORT` or as Pod names. */
   readonly tidbInstances: readonly string[];
   /** Instances that Prometheus tries to scrape and cannot. */
   readonly down: ReadonlySet<string>;
 }
 
-/** How far back the cores of an instance that is down are looked for. */
+/** How far back, in seconds, to search for the cores of an instance that is down. */
 const downSecondsMost = 30 * daySeconds;
 
 /** Measures `cpu` and `memory` below `hardware.tidb` and `hardware.tikv`, and `hardware.tikv.disk`. */
@@ -50,7 +50,7 @@ export function* measureMachines(survey: Survey): Asking<Machines> {
     if (role === 'tidb') tidbInstances = [...instances.keys()].sort();
     const quotas = byHost(instances);
     const hosts = [...quotas.keys()];
-    // A machine that is down does not report its cores, so the others stand for it.
+    // A machine that is down does not report its cores, so only the running machines are measured.
     const answering = running.size === 0 ? hosts : [...byHost(running).keys()];
     const cpu = answering.map((host) => usable(quotas.get(host), hostCores.get(host)));
     const least = addSmallest(survey, `hardware.${role}.cpu`, cpu, coresMetric[role], String);
@@ -61,14 +61,17 @@ export function* measureMachines(survey: Survey): Asking<Machines> {
     addSmallest(survey, `hardware.${role}.memory`, memory, 'node_memory_MemTotal_bytes', printBinary);
   }
   const disks = [...byHost(yield* byInstance('tikv_store_size_bytes', { type: 'capacity' })).values()];
-  // Nothing tells whether the stores of one machine share a disk.
+  // The metrics do not show whether the stores of one machine share a disk.
   if (disks.every(({ length }) => length === 1))
     addSmallest(survey, 'hardware.tikv.disk', disks.flat(), 'tikv_store_size_bytes', printBinary);
   if (down.size > 0) survey.warn(messages.down, { instances: [...down].sort().join(', ') });
   return { cores, counts, tidbInstances, down };
 }
 
-/** An instance that is down is still a target, with `up` at 0. One that was removed is none. */
+/**
+ * Returns the last known cores of the instances that are down. These have `up` at 0, while a removed instance has no
+ * `up`.
+ */
 function* coresOfDown(survey: Survey, role: MeasuredRole): Asking<Map<string, number>> {
   const isDown = `max by (instance) (${survey.select('up')}) == 0`;
   const time = survey.now;
@@ -80,7 +83,7 @@ function* coresOfDown(survey: Survey, role: MeasuredRole): Asking<Map<string, nu
   );
 }
 
-/** The TiDB servers. Their SQL port is taken to be as far from 4000 as their status port is from 10080. */
+/** Returns the TiDB servers. The SQL port is assumed to have the same offset from 4000 as the status port has from 10080. */
 export function tidbNodes(survey: Survey, { tidbInstances, down }: Machines): ImportedNode[] {
   return tidbInstances.map((instance) => {
     const state = down.has(instance) && { state: 'Down' };
@@ -104,7 +107,7 @@ function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
   return new Map([...hosts].map(([host, own]) => [host, own.map(([, value]) => value)]));
 }
 
-/** An instance without a limit reports its whole machine, so quotas add up only as far as the machine goes. */
+/** Returns the sum of the quotas, capped at the machine's size. An instance without a limit reports its whole machine. */
 function usable(quotas: readonly number[] | undefined, machine: readonly number[] | undefined): number {
   if (quotas === undefined) return machine?.[0] ?? 0;
   return Math.min(sum(quotas), machine?.[0] ?? Math.max(...quotas));

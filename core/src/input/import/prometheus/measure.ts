@@ -1,4 +1,4 @@
-/** What a Prometheus knows of a cluster, as values for the plan. */
+/** Measures a cluster through Prometheus, and returns the results as values for the plan. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
@@ -14,18 +14,18 @@ import { daySeconds, Survey } from './survey';
 
 export interface MeasureOptions {
   readonly cluster: string | undefined;
-  /** How far back to look. */
+  /** The number of days of history to query. */
   readonly days: number;
-  /** The addresses of the stores, where PD was read. */
+  /** The addresses of the stores, if PD was read. */
   readonly stores: readonly string[] | undefined;
-  /** Whether the TiDB servers become nodes. PD does not list them. */
+  /** True if the TiDB servers are imported as nodes. PD does not list them. */
   readonly listsTidb: boolean;
 }
 
-/** The year 5000, in seconds. A later time is not that of a clock. */
+/** About the year 5000, in seconds since 1970. A later time in a reply is invalid. */
 const latestTime = 1e11;
 
-/** No current data, or no single cluster, is a problem. A metric that is missing is a warning, and its value is left out. */
+/** Measures a cluster. Fails without current data or a unique cluster. A missing metric gives a warning and no value. */
 export function* measureCluster({
   cluster: name,
   days,
@@ -59,7 +59,7 @@ export function* measureCluster({
   return { ok: true, result: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
 }
 
-/** The same measurements, where a reply was partial. Each one says so in the plan, which outlives the warning. */
+/** Marks all measurements as partial after a partial reply. The mark is written to the plan, which outlives the warning. */
 export function asPartial(part: Inventory, reason: string): Inventory {
   const { measured = [], warnings = [] } = part;
   return {
@@ -72,10 +72,10 @@ export function asPartial(part: Inventory, reason: string): Inventory {
   };
 }
 
-/** Adds the labels that tell the copies of a series apart to those that `survey` ignores. */
+/** Finds the labels that distinguish duplicates of a series, and adds them to the labels that `survey` ignores. */
 function* findReplicas(survey: Survey): Asking<void> {
   const found = new Set<string>();
-  // An instance has one series of these metrics, so each further one is a copy.
+  // An instance has one series of each of these metrics, so any further series is a duplicate.
   for (const metric of Object.values(coresMetric)) {
     const all = yield { query: survey.select(metric), time: survey.now };
     for (const [first, ...copies] of groupBy(all, ({ labels }) => labels.instance).values()) {
@@ -85,7 +85,7 @@ function* findReplicas(survey: Survey): Asking<void> {
       }
     }
   }
-  // A name from a reply goes into a query.
+  // These names come from a reply and are inserted into queries, so accept only valid label names.
   const unusual = [...found].filter((name) => /^[a-z_]\w*$/i.test(name) && !survey.replicaLabels.has(name));
   for (const name of unusual) survey.replicaLabels.add(name);
   if (unusual.length > 0) survey.warn(messages.copies, { labels: unusual.join(', ') });

@@ -1,4 +1,4 @@
-/** The resident memory of each role. */
+/** Measures the resident memory of each role. */
 
 import { printBytes } from '../../../base/units/print';
 import { type MemoryRole, memoryRoles } from '../../formats/plan/plan';
@@ -7,7 +7,7 @@ import { messages } from './messages';
 import { type Asking, lastValue } from './query';
 import { daySeconds, type Survey } from './survey';
 
-/** All roles report their memory under one name. A metric that only one role has finds its instances. */
+/** A metric that only one role has, to identify its instances. All roles report their memory under the same name. */
 const ownMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
   ...coresMetric,
   pd: 'etcd_server_has_leader',
@@ -17,7 +17,7 @@ const ownMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
 
 const resident = 'process_resident_memory_bytes';
 
-/** Measures `observed.tikvMemory` and its like: the most that one process of a role has used in the last day. */
+/** Measures `observed.tikvMemory` and the similar keys: the peak memory of any process of the role in the last day. */
 export function* measureMemory(survey: Survey): Asking<void> {
   const peaksOf = (metric: string) => `max_over_time(${survey.select(metric)}[${daySeconds}s])`;
   for (const role of memoryRoles) {

@@ -1,6 +1,6 @@
-/** Questions to Prometheus and its answers, as values. Whoever has a network carries them. */
+/** Defines Prometheus queries and replies as plain values. The caller does the network I/O. */
 
-/** Times are seconds since 1970. Without a time, Prometheus answers for now. */
+/** A query. Times are seconds since 1970. Without a time, Prometheus evaluates the query for the present. */
 export interface Query {
   readonly query: string;
   readonly time?: number;
@@ -11,21 +11,21 @@ export type Sample = readonly [seconds: number, value: number];
 
 export interface Series {
   readonly labels: Readonly<Record<string, string | undefined>>;
-  /** Finite values only, in the order of time. */
+  /** The finite samples, in order of time. */
   readonly samples: readonly Sample[];
 }
 
-/** Work that asks one query at a time. */
+/** A generator that yields one query at a time and receives the series of its reply. */
 export type Asking<Result> = Generator<Query, Result, readonly Series[]>;
 
-/** The path and query string of Prometheus's HTTP API. */
+/** Returns the path and the query string for Prometheus's HTTP API. */
 export function queryPath({ query, time, range }: Query): string {
   const parameters = Object.entries({ query, ...(time === undefined ? {} : { time }), ...range });
   const text = parameters.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
   return `/api/v1/${range === undefined ? 'query' : 'query_range'}?${text}`;
 }
 
-/** A metric with exact matches. A JSON string is also a string of PromQL, so a value stays text. */
+/** Returns a metric's selector with exact matches. Values are quoted as JSON strings, which PromQL also accepts. */
 export function selector(metric: string, labels: Readonly<Record<string, string>>): string {
   const matches = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return `${metric}{${matches.join(',')}}`;
@@ -46,16 +46,16 @@ interface RawSeries {
 
 export interface Reply {
   readonly series: readonly Series[];
-  /** The server's reason, where a source of its data did not answer. */
+  /** The server's warning, if one of its data sources did not answer. */
   readonly partial?: string;
 }
 
-/** No query gives more series than a cluster has instances, with their copies. */
+/** The most series in a valid reply. No query returns more than the cluster's instances and their duplicates. */
 const seriesMost = 50_000;
-/** A cache before Prometheus may round both ends of a range to its steps. */
+/** The tolerance in steps, because a cache in front of Prometheus may round both ends of a range. */
 const spareSteps = 2;
 
-/** The series of a vector or a matrix. Undefined if the text is no such reply. */
+/** Parses a reply with a vector or a matrix. Returns undefined for any other text. */
 export function readReply(text: string): Reply | undefined {
   try {
     const { status, data, warnings, isPartial } = JSON.parse(text) as RawReply;
@@ -70,7 +70,8 @@ export function readReply(text: string): Reply | undefined {
           .filter((sample) => sample.every(Number.isFinite)),
       }))
       .filter(({ samples }) => samples.length > 0);
-    // Thanos and remote reads warn, and VictoriaMetrics has a flag. Remarks on the query itself begin with `PromQL`.
+    // Thanos and remote reads send a warning, and VictoriaMetrics sets a flag. Warnings about the query begin with
+    // `PromQL`.
     const warning = warnings?.map(String).find((one) => !/^PromQL (?:info|warning)/.test(one));
     const partial = warning ?? (isPartial === true ? 'isPartial' : undefined);
     return { series, ...(partial !== undefined && { partial }) };
@@ -79,7 +80,7 @@ export function readReply(text: string): Reply | undefined {
   }
 }
 
-/** Whether a reply has no more than its query can give: one sample for each step, within the range. */
+/** Returns whether a reply is plausible for its query: at most one sample for each step, all within the range. */
 export function fitsQuery({ series }: Reply, { range }: Query): boolean {
   if (series.length > seriesMost) return false;
   if (range === undefined) return series.every(({ samples }) => samples.length === 1);
@@ -89,12 +90,12 @@ export function fitsQuery({ series }: Reply, { range }: Query): boolean {
   return series.every(({ samples }) => samples.length <= most && samples.every(isInRange));
 }
 
-/** The newest value of a series. */
+/** Returns the newest value of a series. */
 export function lastValue(series: Series | undefined): number | undefined {
   return series?.samples.at(-1)?.[1];
 }
 
-/** The newest value of each series, by one of its labels. */
+/** Returns the newest value of each series, keyed by one of its labels. */
 export function valuesBy(label: string, all: readonly Series[]): Map<string, number> {
   return new Map(all.map((series) => [series.labels[label] ?? '', lastValue(series) ?? 0]));
 }

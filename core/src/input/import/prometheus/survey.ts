@@ -1,4 +1,4 @@
-/** What has been measured so far, for one cluster of a Prometheus. */
+/** Collects the measurements and warnings for one cluster of a Prometheus. */
 
 import { type Arguments, type Message, message, type Template } from '../../../base/messages/message';
 import type { Measurement } from '../inventory';
@@ -10,7 +10,7 @@ export const daySeconds = 86_400;
 export class Survey {
   readonly measured: Measurement[] = [];
   readonly warnings: Message[] = [];
-  /** Labels that only tell who scraped a series. The usual ones count also where only the history has them. */
+  /** The labels that identify only the scraper. The usual names are preset, because they may occur only in the history. */
   readonly replicaLabels = new Set(['prometheus_replica', 'prometheus', 'replica', 'receive_replica']);
 
   /** `start` and `now` are seconds since 1970, by the clock of Prometheus. */
@@ -20,12 +20,12 @@ export class Survey {
     readonly now: number,
   ) {}
 
-  /** The selector of a metric of this cluster. */
+  /** Returns the selector of a metric of this cluster. */
   select(metric: string, labels: Readonly<Record<string, string>> = {}): string {
     return selector(metric, { ...this.cluster, ...labels });
   }
 
-  /** An expression without the copies of its series. It belongs inside each sum, count and mean. */
+  /** Wraps an expression to remove duplicate series. Use it inside every sum, count and mean. */
   once(expression: string): string {
     return `max without (${[...this.replicaLabels].join(', ')}) (${expression})`;
   }
@@ -40,12 +40,12 @@ export class Survey {
   }
 }
 
-/** `2027-06-30`, in UTC. */
+/** Formats a time as a UTC date, such as `2027-06-30`. */
 export function dateOf(seconds: number): string {
   return timeOf(seconds).slice(0, 10);
 }
 
-/** `2027-06-30 14:05 UTC`. */
+/** Formats a time such as `2027-06-30 14:05 UTC`. */
 export function timeOf(seconds: number): string {
   return `${new Date(seconds * 1000).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 }

@@ -1,4 +1,4 @@
-/** The tables by their names. One source may name the database of a table, and another not. */
+/** Looks up tables by name. One source may name a table's database while another omits it. */
 
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
@@ -8,23 +8,23 @@ import type { TiflashReplicas } from './script';
 export interface Entry {
   name: SqlTableName;
   definition?: Definition | undefined;
-  /** The file that defined it, and the script of that file, by their numbers. All migrations are one script. */
+  /** The numbers of the file and the script that defined the table. All migrations count as one script. */
   origin?: { readonly file: number; readonly script: number } | undefined;
-  /** What information_schema.TABLES says. */
+  /** The table's row in information_schema.TABLES. */
   sizes?: ImportedTable | undefined;
-  /** The sizes came before the definition, and no ALTER has followed them. */
+  /** True if the sizes came before the definition, and no ALTER has followed them. */
   sizesFirst?: boolean;
-  /** No definition shows them, so they outlast a second account of the table. */
+  /** The TiFlash replicas. A definition never shows them, so they are kept when the table is defined again. */
   tiflash?: TiflashReplicas | undefined;
 }
 
 export class Catalogue {
-  /** In the order in which they came. */
+  /** The tables in the order in which they were added. */
   readonly entries = new Set<Entry>();
-  /** By table, then by database, both in lower case. */
+  /** The entries by table name and then by database, both in lower case. */
   private readonly byName = new Map<string, Map<string, Entry[]>>();
 
-  /** `isShared`: whether the sources have a table of this name, in lower case, in several databases. */
+  /** `isShared` returns whether the sources have a table of this lower-case name in several databases. */
   constructor(private readonly isShared: (table: string) => boolean) {}
 
   add(entry: Entry): Entry {
@@ -47,8 +47,8 @@ export class Catalogue {
   }
 
   /**
-   * The table of exactly this name. Else the only one whose name differs in letter case, or in that one of the two lacks
-   * its database, if `mayDiffer` allows it.
+   * Returns the table with exactly this name. The fallback is the only table whose name differs just in letter case
+   * or in a missing database, among those that `mayDiffer` accepts.
    */
   find(name: SqlTableName, mayDiffer: (entry: Entry) => boolean = () => true): Entry | undefined {
     const [table, database] = keysOf(name);
@@ -67,7 +67,7 @@ export class Catalogue {
     return second === undefined ? only : undefined;
   }
 
-  /** Whether several databases have a table of this name, and the name does not say which. */
+  /** Returns whether a name lacks its database while several databases have such a table. */
   isAmbiguous({ database, table }: SqlTableName): boolean {
     return database === undefined && (this.byName.get(table.toLowerCase())?.size ?? 0) > 1;
   }
@@ -87,7 +87,7 @@ function keysOf({ database = '', table }: SqlTableName): [string, string] {
 
 const systemSchemas = new Set(['information_schema', 'metrics_schema', 'mysql', 'performance_schema', 'sys']);
 
-/** Whether a database is one of MySQL's or TiDB's own. These hold no data to plan for. */
+/** Returns whether a database is a system schema of MySQL or TiDB. These hold no data to plan for. */
 export function isSystemSchema(database: string | undefined): boolean {
   return database !== undefined && systemSchemas.has(database.toLowerCase());
 }

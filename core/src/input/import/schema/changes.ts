@@ -11,7 +11,10 @@ import { Cursor, splitAtCommas, type Term } from './terms';
 const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
 const notUnderstood: readonly Change[] = [{ kind: 'unread', reason: message(messages.notUnderstood) }];
 
-/** `database` is the one in use. Undefined if a CREATE TABLE ends before its columns. */
+/**
+ * Returns the changes of a statement. `database` is the current database. Undefined if a CREATE TABLE ends before its
+ * columns.
+ */
 export function changesOf(
   terms: readonly Term[],
   database: string | undefined,
@@ -146,7 +149,7 @@ function readCreation(
   ];
 }
 
-/** Dumpling writes a table in the place of a view, in a file of its own: bare `int` columns, MyISAM, and no charset. */
+/** Returns whether a table is Dumpling's placeholder for a view, which has bare `int` columns, MyISAM and no charset. */
 function isDumplingView(body: readonly Term[], options: readonly Term[]): boolean {
   return (
     options.length === 3 &&
@@ -160,7 +163,7 @@ function readName(cursor: Cursor, database: string | undefined): SqlTableName {
   return cursor.take('.') ? { database: first, table: cursor.name() } : { database, table: first };
 }
 
-/** MariaDB's `WAIT 5` and `NOWAIT`. */
+/** Skips MariaDB's `WAIT 5` and `NOWAIT`. */
 function skipWait(cursor: Cursor): void {
   if (cursor.takeOne('WAIT', 'NOWAIT') === 'WAIT') cursor.next();
 }

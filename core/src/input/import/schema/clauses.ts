@@ -7,18 +7,18 @@ import { Cursor, nameOf, splitAtCommas, type Term } from './terms';
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
 const constraintWords = ['PRIMARY', 'UNIQUE', 'FOREIGN', 'CHECK'];
 const keyStarts = new Set([...constraintWords, 'CONSTRAINT', 'KEY', 'INDEX', 'FULLTEXT', 'SPATIAL']);
-/** Clauses and options that change no key, index or partition. */
+/** Matches the clauses and options that change no key, index or partition. */
 const withoutEffect =
   /^(?:\w+_\w+|ALGORITHM|LOCK|ALTER|ENGINE|DEFAULT|CHARACTER|CHARSET|COLLATE|COMMENT|COMPRESSION|CONNECTION|CHECKSUM|DATA|INDEX|ENCRYPTION|ENCRYPTED|PASSWORD|TABLESPACE|STORAGE|UNION|TRANSACTIONAL|DISABLE|ENABLE|DISCARD|IMPORT|FORCE|WITH|WITHOUT|SET|TTL|REMOVE|CACHE|NOCACHE|COMPACT|ATTRIBUTES|PLACEMENT|PARTITION|AFFINITY)$/;
-/** These clauses end in a list with commas. */
+/** Matches the clauses that end in a comma-separated list. */
 const listClause =
   /^(?:(?:DROP|REORGANIZE|TRUNCATE|ANALYZE|CHECK|OPTIMIZE|REBUILD|REPAIR|EXCHANGE|COMPACT) PARTITION|ORDER BY)$/;
-/** The most that MySQL and TiDB allow. */
+/** The most partitions that MySQL and TiDB allow. */
 const partitionsMost = 8192;
 
 const lower = (term: Term | undefined) => nameOf(term).toLowerCase();
 
-/** A column, an index or a constraint, as in CREATE TABLE and after ADD. */
+/** Reads a column, an index or a constraint, as in CREATE TABLE and after ADD. */
 export function readItem(item: readonly Term[], isOptional = false): Clause[] {
   const first = item[0]?.word ?? '';
   const second = item[1]?.word ?? '';
@@ -78,12 +78,15 @@ function readKey(item: readonly Term[]): Clause[] {
   cursor.takeOne('KEY', 'INDEX');
   isOptional = cursor.take('IF', 'NOT', 'EXISTS') || isOptional;
   const own = cursor.word() === '(' || cursor.word() === 'USING' ? '' : lower(cursor.next());
-  // MySQL calls the index of a foreign key after its constraint.
+  // MySQL names the index of a foreign key after its constraint.
   const name = word === 'PRIMARY' ? 'primary' : word === 'FOREIGN' ? constraint || own : own || constraint;
   return [indexClause(word, name, cursor.rest(), isOptional)];
 }
 
-/** `word` stands before KEY or INDEX. `terms` have the columns in their first parentheses. */
+/**
+ * Returns the clause that adds an index. `word` precedes KEY or INDEX. The first parentheses in `terms` list the
+ * columns.
+ */
 export function indexClause(word: string, name: string, terms: readonly Term[], isOptional: boolean): Clause {
   const columns = terms.find(({ inner }) => inner)?.inner;
   if (columns === undefined) return { kind: 'unknown', text: `${word} ${name}` };
@@ -110,7 +113,7 @@ function clusteringOf(terms: readonly Term[]): Pick<Index, 'clustered'> {
   return word === undefined ? {} : { clustered: word === 'CLUSTERED' };
 }
 
-/** The options of a table, and its partitions. */
+/** Reads the options and the partitions of a table. */
 export function readOptions(terms: readonly Term[]): Clause[] {
   const clauses: Clause[] = [];
   const bits = numberAfter('SHARD_ROW_ID_BITS', terms);
@@ -128,7 +131,7 @@ export function readOptions(terms: readonly Term[]): Clause[] {
   return [...clauses, { kind: 'setPartitions', partitions }];
 }
 
-/** The partitions from `from` up to `to`, by the names that the server gives them. */
+/** Returns the partitions from `from` up to, but not including, `to`, with the server's default names. */
 export function numbered(from: number, to: number): Partition[] {
   return Array.from({ length: Math.min(to, partitionsMost) - from }, (_, at) => ({ name: `p${from + at}` }));
 }
@@ -138,7 +141,7 @@ function partitionsIn(terms: readonly Term[]): Partition[] | undefined {
   return list && splitAtCommas(list).map((item) => ({ name: lower(item[1]), ...policyIn(item) }));
 }
 
-/** What `PLACEMENT POLICY = name` among the terms says. */
+/** Returns the policy of a `PLACEMENT POLICY = name` clause among the terms, or undefined if there is no such clause. */
 export function policyIn(terms: readonly Term[]): { readonly policy: string | undefined } | undefined {
   const at = indexOfPair('PLACEMENT', 'POLICY', terms);
   if (at < 0) return undefined;
@@ -146,7 +149,7 @@ export function policyIn(terms: readonly Term[]): { readonly policy: string | un
   return { policy: /^(?:default|)$/i.test(policy) ? undefined : policy };
 }
 
-/** Returns what `SET TIFLASH REPLICA` among the terms says. Undefined without it, and where TiDB would refuse it. */
+/** Returns the setting of a `SET TIFLASH REPLICA` clause among the terms, or undefined if it is missing or invalid. */
 export function tiflashIn(terms: readonly Term[]): TiflashReplicas | undefined {
   const at = indexOfPair('SET', 'TIFLASH', terms);
   const count = at < 0 ? undefined : numberAfter('REPLICA', terms.slice(at));
@@ -168,7 +171,7 @@ function numberAfter(option: string, terms: readonly Term[]): number | undefined
   return /^\d+$/.test(value) ? Number(value) : undefined;
 }
 
-/** What follows `ALTER TABLE name`. `renamed` is what follows its `RENAME TO`. */
+/** Reads the clauses after `ALTER TABLE name`. `renamed` points at the new name of a `RENAME TO` clause. */
 export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; renamed: Cursor | undefined } {
   const clauses: Clause[][] = [];
   let renamed: Cursor | undefined;
@@ -184,7 +187,7 @@ export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; re
       clauses.push([
         replicas ? { kind: 'tiflash', replicas } : { kind: 'unknown', text: 'SET TIFLASH REPLICA' },
       ]);
-      // Its labels are a list with commas, and TiDB takes no other change beside it.
+      // The rest is its comma-separated list of labels. TiDB allows no other change in the same statement.
       break;
     }
     if (cursor.word() === 'RENAME' && !/^(?:COLUMN|INDEX|KEY)$/.test(cursor.word(1))) {
@@ -217,7 +220,7 @@ function readListClause(cursor: Cursor): Clause[] {
   return [{ kind: 'changePartitions', dropped, added: partitionsIn(rest) ?? [], isOptional }];
 }
 
-/** Undefined for a clause that is not understood. */
+/** Reads one clause of ALTER TABLE. Returns undefined if the clause is not understood. */
 function readAlteration(cursor: Cursor): Clause[] | undefined {
   const verb = cursor.next()?.word ?? '';
   switch (verb) {
@@ -277,7 +280,7 @@ function readAddition(cursor: Cursor): Clause[] | undefined {
 
 function readRemoval(cursor: Cursor): Clause[] | undefined {
   if (cursor.take('PRIMARY', 'KEY')) return [{ kind: 'dropIndex', name: 'primary', isOptional: false }];
-  // The index of a foreign key stays when the key goes.
+  // Dropping a foreign key does not drop its index.
   if (
     cursor.take('FOREIGN', 'KEY') ||
     cursor.take('CHECK') ||

@@ -1,12 +1,12 @@
-/** The columns of a table, kept small: a large schema has hundreds of thousands, and few are ever looked at. */
+/** Stores the columns of a table compactly. A large schema has hundreds of thousands, and few are ever read. */
 
-/** How the values of a column follow one another, in the plan's words. */
+/** How a column's values are generated, as a value of the plan's `workload.tables[].primary`. */
 export type Pattern = 'auto_increment' | 'auto_random' | 'sequential' | undefined;
 
 export interface Columns {
-  /** Joined by a character that no name may have. */
+  /** The names of all columns, joined by a NUL character, which no name can contain. */
   readonly names: string;
-  /** Only of the columns that have one. */
+  /** The columns that have a pattern. */
   readonly patterns: readonly Column[];
 }
 
@@ -24,7 +24,7 @@ export function packed(columns: readonly Column[]): Columns {
   };
 }
 
-/** The pattern of each column by its name. */
+/** Returns the pattern of each column by its name. */
 export function unpacked({ names, patterns }: Columns): Map<string, Pattern> {
   const columns = new Map<string, Pattern>(names.split('\0').map((name) => [name, undefined]));
   for (const { name, pattern } of patterns) columns.set(name, pattern);

@@ -10,21 +10,27 @@ import { type Piece, piecesOf } from './split';
 import { nameOf } from './terms';
 
 interface Options {
-  /** The database in use at the start. */
+  /** The current database at the start. */
   readonly database?: string | undefined;
-  /** Also takes placement alone, and SQL that changes no table. `always` takes even queries and mere comments. */
+  /**
+   * If set, also accepts placement statements alone and SQL that changes no table. `always` accepts even queries and
+   * comments.
+   */
   readonly anySql?: 'changes' | 'always';
 }
 
-/** The marks of goose, dbmate, sql-migrate, MyBatis and Play around the half of a file that undoes it. */
+/**
+ * Matches the comments with which goose, dbmate, sql-migrate, MyBatis and Play mark the up and down halves of a
+ * migration.
+ */
 const direction = /^(?:--|#) *(?:\+goose |\+migrate |migrate:|--- !|\/\/ ?@)(up|down|undo)/i;
 const changesTables = /\b(?:(?:CREATE|ALTER|DROP|RENAME)\s+TABLE|(?:CREATE|DROP)\s+(?:\w+\s+)?INDEX)\b/i;
-/** The client's answer to a statement that the server refused. */
+/** Matches the error that the client prints if the server rejects a statement. */
 const serverError = /\s*ERROR \d+ /y;
 
-/** Undefined if the lines define and change no table, database or view. A statement that breaks off is a problem. */
+/** Reads DDL. Returns undefined if the lines affect no table, database or view. A truncated statement gives a problem. */
 export function readDdl(lines: readonly Line[], options: Options = {}): Read {
-  // The client's prompts for the next line of a statement.
+  // Remove the client's continuation prompts.
   const joined = lines.map((line) => line.text).join('\n');
   const text = joined.includes('> ') ? joined.replace(/^ +[-'"`]> /gm, '') : joined;
   const hasHeader = text.includes(' dump ') && /^-- (?:MySQL|MariaDB) dump /m.test(text);
@@ -56,7 +62,7 @@ export function readDdl(lines: readonly Line[], options: Options = {}): Read {
   return { ok: true, result: [{ script: { statements, isDump, database: reader.database }, warnings }] };
 }
 
-/** The start of a statement in one line, up to its first parenthesis. */
+/** Returns the start of a statement on one line, up to its first parenthesis. */
 export function shortened(start: string): string {
   return start
     .replace(/[(;].*|`|\*\//gs, '')
@@ -65,27 +71,27 @@ export function shortened(start: string): string {
     .trim();
 }
 
-/** A file with placement alone is no schema: it is read beside a topology. */
+/** Returns whether a change makes a file a schema. A file with only placement statements is read with a topology instead. */
 function isOfSchema(change: Change): boolean {
   if (change.kind === 'alterTable')
     return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'tiflash' && kind !== 'unknown');
   return /^(?:create|drop|rename)/.test(change.kind);
 }
 
-/** The procedure that a statement defines or calls, in lower case. */
+/** Returns the lower-case name of the procedure that a statement defines or calls. */
 function procedureIn(source: string): string {
   const pattern = /(?:^CALL|\bPROCEDURE(?: IF NOT EXISTS)?)\s+(?:[`\w$]+\.)?`?([^\s`(;]+)/i;
   return pattern.exec(source.slice(0, 300))?.[1]?.toLowerCase() ?? '';
 }
 
-/** Keeps what earlier statements of a text mean for later ones. */
+/** Reads the statements of a text in order, and keeps the state that affects later statements. */
 class ScriptReader {
-  /** Some of the text is no SQL. */
+  /** True if some of the text is not SQL. */
   hasText = false;
-  /** Some statement does more than ask. */
+  /** True if some statement is not just a query. */
   hasSql = false;
   private isUndoing = false;
-  /** A string since the last EXECUTE has a statement about tables. */
+  /** True if a string since the last EXECUTE contains a statement that changes tables. */
   private hasDynamicSql = false;
   /** The procedures whose bodies change tables, in lower case. */
   private readonly procedures = new Set<string>();
@@ -95,7 +101,7 @@ class ScriptReader {
     public database: string | undefined,
   ) {}
 
-  /** Undefined if the statement breaks off. */
+  /** Returns the changes of one piece, or undefined if the statement is truncated. */
   read(piece: Piece): readonly Change[] | undefined {
     const source = this.text.slice(piece.from, piece.to);
     if (piece.kind === 'comment' || piece.kind === 'prompt') {
@@ -120,7 +126,7 @@ class ScriptReader {
     return [];
   }
 
-  /** Why a statement that may change tables cannot be applied. */
+  /** Returns the reason why a statement that may change tables cannot be applied, if there is one. */
   private reasonToWarn(kind: Piece['kind'], source: string): Template | undefined {
     if (kind === 'text') {
       if (/^(?:source|\\\.) +\S+\s*$/i.test(source)) return messages.sourced;

@@ -1,4 +1,4 @@
-/** The columns, indexes and partitions of one table, and what the clauses of a statement do to them. */
+/** Models the columns, indexes and partitions of one table, and applies the clauses of a statement to them. */
 
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
@@ -9,16 +9,16 @@ import type { Clause, Index, Partition } from './script';
 
 export interface Definition {
   columns: Columns;
-  /** A query made the table, so it may have more columns. */
+  /** True if a query created the table, so that it may have further columns. */
   readonly hasQuery: boolean;
-  /** With the primary key. */
+  /** The indexes, including the primary key. */
   indexes: readonly Index[];
   partitions: readonly Partition[] | undefined;
   shardBits: number;
   policy: string | undefined;
 }
 
-/** A table of columns alone, to which the other items of CREATE TABLE are applied. */
+/** Returns a table that has only columns. The other items of CREATE TABLE are applied to it afterwards. */
 export function bareDefinition(columns: Columns, hasQuery: boolean): Definition {
   return {
     columns,
@@ -33,8 +33,8 @@ export function bareDefinition(columns: Columns, hasQuery: boolean): Definition 
 type Refuse = (reason: Template, name: string) => void;
 
 /**
- * Applies the clauses of one statement, and returns why some could not be applied. As on the server, what is dropped or
- * changed goes by its old name, and what is added comes last. Source: MySQL, sql/sql_table.cc.
+ * Applies the clauses of one statement, and returns the reasons for those that failed. As on the server, drops and
+ * changes refer to the old names, and additions are applied last. Source: MySQL, sql/sql_table.cc.
  */
 export function alter(definition: Definition, clauses: readonly Clause[]): Message[] {
   const reasons: Message[] = [];
@@ -104,7 +104,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   for (const [name, pattern] of changed) columns.set(name, pattern);
   definition.columns = packed([...columns].map(([name, pattern]) => ({ name, pattern })));
   if (removed.length === 0) return;
-  // An index loses a column that is dropped, and goes with its last one.
+  // An index loses a dropped column, and is dropped with its last column.
   definition.indexes = definition.indexes.flatMap((index) => {
     const parts = index.parts
       .filter(({ column }) => column === undefined || !gone.has(column))
@@ -149,12 +149,15 @@ function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: 
   definition.indexes = named;
 }
 
-/** An index without a name is called after its first column, then with `_2`, `_3` and so on. */
+/** Returns the default name of an index, which is its first column. Duplicates get `_2`, `_3` and so on. */
 function baseName({ parts }: Index): string {
   return parts[0]?.column ?? 'functional_index';
 }
 
-/** A foreign key has an index of its own only while no other begins with its columns. Of two equal ones the later stays. */
+/**
+ * Returns whether `other` replaces a foreign key's own index because it starts with the same columns. Of equal ones,
+ * the later stays.
+ */
 function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
   if (
     other.kind === 'search' ||
@@ -193,8 +196,9 @@ function changePartitions(definition: Definition, clause: Clause, refuse: Refuse
 }
 
 /**
- * Only the first column of a key decides where a row goes. Without a primary key, TiDB stores rows by a hidden ID.
- * Source: TiDB documentation, clustered-indexes and shard-row-id-bits.
+ * Summarizes a table's keys for the plan. Only the first column of the primary key decides where a row is stored.
+ * Without a primary key, TiDB stores rows by a hidden ID. Source: TiDB documentation, clustered-indexes and
+ * shard-row-id-bits.
  */
 export function keysOf({
   columns,

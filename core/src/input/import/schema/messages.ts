@@ -1,4 +1,4 @@
-/** The problems and warnings of a schema. */
+/** Holds the messages for the problems and warnings of a schema. */
 
 import { tr } from '../../../base/messages/message';
 

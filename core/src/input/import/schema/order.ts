@@ -1,23 +1,26 @@
-/** What the names of files say about the order and the databases of their statements. */
+/** Derives the order and the databases of SQL files from their names. */
 
-/** Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. A longer number may be a dump's date. */
+/**
+ * Matches Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. A longer number may be a
+ * date.
+ */
 const versioned = /^[VB](\d+(?:[._]\d+)*)__|^(\d+)_.*\.up\.sql$|^(\d{1,3}|0\d{3,5})[_-].*\.sql$/i;
 
 const fileName = (path: string) => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 
-/** The version of a migration, in its parts. Flyway runs `R__name.sql` after all others. */
+/** Returns the parts of a migration's version. Flyway runs `R__name.sql` after all others. */
 function versionOf(path: string): readonly bigint[] | undefined {
   if (fileName(path).startsWith('R__')) return [10n ** 30n];
   const version = versioned.exec(fileName(path))?.slice(1).find(Boolean);
   return version?.split(/[._]/).map(BigInt);
 }
 
-/** Whether the file is named as a migration. */
+/** Returns whether a file's name is that of a migration. */
 export function isMigration(path: string): boolean {
   return versionOf(path) !== undefined;
 }
 
-/** Whether the file is named as one that undoes a migration. */
+/** Returns whether a file's name is that of a down migration. */
 export function isUndoing(path: string): boolean {
   return /^U\d+(?:[._]\d+)*__|(?:^|\.)down\.sql$/.test(fileName(path));
 }
@@ -42,7 +45,7 @@ function compare(a: readonly bigint[], b: readonly bigint[]): number {
   return 0;
 }
 
-/** Dumpling names the database only in the file's name: `shop.orders-schema.sql`. */
+/** Returns the database in the name of a Dumpling file, such as `shop.orders-schema.sql`. The content does not name it. */
 export function dumplingDatabase(path: string): string | undefined {
   return /^([^.]+)\.[^.]+-schema(?:-view)?\.sql$/.exec(fileName(path))?.[1];
 }

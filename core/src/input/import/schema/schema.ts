@@ -1,4 +1,4 @@
-/** The tables and placement policies that all files leave, when their statements are applied in order. */
+/** Applies the statements of all files in order, and returns the resulting tables and placement policies. */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
@@ -22,9 +22,9 @@ export interface Schema {
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
   readonly placed: readonly Placed[];
-  /** The tables whose TiFlash replicas a statement sets, also to none. */
+  /** The tables whose TiFlash replicas a statement sets, including to 0. */
   readonly replicated: readonly Replicated[];
-  /** The policy of `global` or `meta`. */
+  /** The policies of the ranges `global` and `meta`. */
   readonly ranges: readonly { readonly range: string; readonly policy: string }[];
   readonly warnings: readonly Message[];
 }
@@ -33,8 +33,8 @@ const statementsNamedMost = 20;
 const tablesNamedMost = 5;
 
 /**
- * Of two accounts of one table the first counts. ALTER, RENAME and DROP apply to what earlier files say, sizes too. A
- * statement that cannot be applied is named in a warning.
+ * Returns the schema of all files. If two files define one table, the first wins. ALTER, RENAME and DROP apply to the
+ * definitions and sizes of earlier files. A statement that cannot be applied gives a warning.
  */
 export function schemaOf(given: readonly SchemaFile[]): Schema {
   const undoing = given.filter(({ path, parts }) => isUndoing(path) && parts.some(({ script }) => script));
@@ -50,7 +50,7 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
   };
   const warnings: Message[] = [];
   const failed: { where: string; statement: Statement; reason: Message }[] = [];
-  // The names of Dumpling's files matter only where they tell tables apart.
+  // The databases in Dumpling's file names matter only if there are several.
   const isOfSeveral = new Set(files.flatMap(({ path }) => dumplingDatabase(path) ?? [])).size > 1;
   let used: string | undefined;
   for (const [file, { path, parts }] of files.entries()) {
@@ -103,7 +103,7 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
   };
 }
 
-/** Applies the settings for tables that only a later file lists, as if it had come first. Returns the others. */
+/** Applies TiFlash settings to tables that only a later file lists. Returns the settings that match no table. */
 function replicateLater({ tables, replicated }: Server): Replicated[] {
   const open = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));
   return replicated.filter(({ database, table, replicas }) => {
@@ -123,7 +123,7 @@ function isCompound({ changes }: Statement): boolean {
   );
 }
 
-/** Whether the files have a table of this name in several databases. A name without its database then joins none. */
+/** Returns a test for table names that occur in several databases. Such a name matches no table without its database. */
 function sharedNames(files: readonly SchemaFile[]): (table: string) => boolean {
   const [first, shared] = [new Map<string, string>(), new Set<string>()];
   const note = ({ database, table }: SqlTableName) => {
@@ -163,7 +163,7 @@ function placedOf({ name, definition, sizes, sizesFirst }: Entry): Placed[] {
   ];
 }
 
-/** The first few names, and how many more there are. */
+/** Returns the first few names, and how many more there are. */
 function some(all: readonly string[]): Message | string {
   const names = all.slice(0, tablesNamedMost).join(', ');
   return all.length > tablesNamedMost

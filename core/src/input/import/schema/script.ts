@@ -1,15 +1,15 @@
-/** What the statements of a schema do, apart from how they are written. Names of columns and indexes are in lower case. */
+/** Defines the effects of schema statements, independent of their syntax. Names of columns and indexes are in lower case. */
 
 import type { Message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { Columns, Pattern } from './columns';
 
 export interface Index {
-  /** Empty until the server would give it one. The primary key is called `primary`. */
+  /** Empty until the server would assign a name. The primary key is named `primary`. */
   readonly name: string;
-  /** `foreign`: the server made it for a foreign key. `search`: a full-text, spatial or vector index. */
+  /** `foreign` is an index that the server created for a foreign key. `search` is a full-text, spatial or vector index. */
   readonly kind: 'primary' | 'unique' | 'plain' | 'foreign' | 'search';
-  /** An expression has no column. */
+  /** The parts of the index. `column` is undefined for an expression. */
   readonly parts: readonly { readonly column: string | undefined; readonly isPrefix: boolean }[];
   readonly clustered?: boolean;
 }
@@ -19,13 +19,13 @@ export interface Partition {
   readonly policy?: string | undefined;
 }
 
-/** `SET TIFLASH REPLICA count LOCATION LABELS …`. */
+/** The setting of `SET TIFLASH REPLICA count LOCATION LABELS …`. */
 export interface TiflashReplicas {
   readonly count: number;
   readonly labels: readonly string[];
 }
 
-/** An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` stands for IF EXISTS and IF NOT EXISTS. */
+/** An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` is true for IF EXISTS and IF NOT EXISTS. */
 export type Clause =
   | {
       readonly kind: 'addColumn';
@@ -37,7 +37,7 @@ export type Clause =
       readonly kind: 'changeColumn';
       readonly name: string;
       readonly to: string;
-      /** RENAME COLUMN keeps the pattern. */
+      /** `same` is for RENAME COLUMN, which keeps the pattern. */
       readonly pattern: Pattern | 'same';
       readonly isOptional: boolean;
     }
@@ -48,7 +48,7 @@ export type Clause =
       readonly isOptional: boolean;
     }
   | { readonly kind: 'renameIndex'; readonly name: string; readonly to: string }
-  /** Without a list, the table has no partitions, or their number is not known. */
+  /** `partitions` is undefined if the table has no partitions or their number is unknown. */
   | { readonly kind: 'setPartitions'; readonly partitions: readonly Partition[] | undefined }
   | {
       readonly kind: 'changePartitions';
@@ -56,10 +56,10 @@ export type Clause =
       readonly added: readonly Partition[];
       readonly isOptional: boolean;
     }
-  /** Of HASH and KEY partitions: so many more, or fewer. */
+  /** Changes the number of HASH or KEY partitions by `by`, which may be negative. */
   | { readonly kind: 'resizePartitions'; readonly by: number }
   | { readonly kind: 'shardBits'; readonly bits: number }
-  /** An undefined policy is DEFAULT. */
+  /** An undefined policy means DEFAULT. */
   | { readonly kind: 'policy'; readonly policy: string | undefined; readonly partition?: string }
   | { readonly kind: 'tiflash'; readonly replicas: TiflashReplicas }
   | { readonly kind: 'unknown'; readonly text: string };
@@ -74,10 +74,10 @@ export type Change =
       readonly ifExists: IfExists;
       readonly isTemporary: boolean;
       readonly like: SqlTableName | undefined;
-      /** A query adds columns that are not known. */
+      /** True if a query adds unknown columns. */
       readonly hasQuery: boolean;
       readonly columns: Columns;
-      /** All but the columns. */
+      /** All items of the statement except the columns. */
       readonly clauses: readonly Clause[];
     }
   | {
@@ -101,7 +101,7 @@ export type Change =
   | { readonly kind: 'createView'; readonly name: SqlTableName }
   | { readonly kind: 'createDatabase'; readonly database: string }
   | { readonly kind: 'dropDatabase'; readonly database: string; readonly isOptional: boolean }
-  /** Gives a policy to the future tables of a database, or to a range of the cluster. */
+  /** Attaches a policy to the future tables of a database, or to a range of the cluster. */
   | {
       readonly kind: 'placeDatabase' | 'placeRange';
       readonly target: string;
@@ -113,28 +113,28 @@ export type Change =
       readonly database: string | undefined;
       readonly replicas: TiflashReplicas;
     }
-  /** Without options, it drops the policy. */
+  /** Defines a policy, or drops it if `options` is undefined. */
   | {
       readonly kind: 'definePolicy';
       readonly policy: string;
       readonly options: string | undefined;
       readonly ifExists: IfExists;
     }
-  /** It may change tables, but cannot be applied. */
+  /** A statement that may change tables but cannot be applied. */
   | { readonly kind: 'unread'; readonly reason: Message };
 
 export interface Statement {
-  /** In its file, from 1. */
+  /** The line in the file, counted from 1. */
   readonly line: number;
-  /** Its first characters, for messages. */
+  /** The first characters of the statement, for messages. */
   readonly start: string;
   readonly changes: readonly Change[];
 }
 
 export interface Script {
   readonly statements: readonly Statement[];
-  /** A program wrote it to describe tables, not to change them. */
+  /** True if a dump tool wrote the script, so that it describes tables and does not change them. */
   readonly isDump: boolean;
-  /** The database in use at its end. */
+  /** The current database at the end of the script. */
   readonly database: string | undefined;
 }

@@ -16,14 +16,14 @@ export interface Placed {
   readonly policy: string | undefined;
 }
 
-/** A table with its TiFlash replicas. Without `table`, all tables of the database. */
+/** A table with its TiFlash replicas. Without `table`, it applies to all tables of the database. */
 export interface Replicated {
   readonly database: string | undefined;
   readonly table?: string;
   readonly replicas: TiflashReplicas;
 }
 
-/** What outlasts a file. The keys of the maps are in lower case. */
+/** The state that persists from one file to the next. The keys of the maps are in lower case. */
 export interface Server {
   readonly tables: Catalogue;
   readonly views: Set<string>;
@@ -31,7 +31,7 @@ export interface Server {
   /** The policies of databases and of ranges. */
   readonly databases: Map<string, string | undefined>;
   readonly ranges: Map<string, string | undefined>;
-  /** Of tables that no file defines. */
+  /** The policies and TiFlash replicas of tables that no file defines. */
   readonly placed: Placed[];
   readonly replicated: Replicated[];
 }
@@ -40,7 +40,7 @@ export interface FileAtHand {
   readonly origin: NonNullable<Entry['origin']>;
   /** A dump describes tables and a migration changes them. Any other file may do either. */
   readonly kind: 'dump' | 'migration' | 'other';
-  /** For names without one. */
+  /** The database for table names that have none. */
   readonly database: string | undefined;
 }
 
@@ -50,7 +50,7 @@ export class Session {
   private readonly temporary = new Catalogue(() => true);
   /** Tables of earlier files that `DROP … IF EXISTS` removed. A dump does that before it describes them again. */
   private readonly setAside = new Catalogue(() => false);
-  /** The definitions of earlier files, while this file's own account of those tables takes its statements. */
+  /** The definitions from earlier files of tables that this file defines again. `close` restores them. */
   private readonly firstAccounts = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
   private readonly dropped: Entry[] = [];
   private readonly sized = new Set<Entry>();
@@ -78,7 +78,7 @@ export class Session {
       case 'unread':
         return [change.reason];
       case 'createView': {
-        // An old mysqldump first writes a table in the place of a view.
+        // An old mysqldump first writes a placeholder table for each view.
         const standIn = tables.find(this.qualified(change.name), () => false);
         if (standIn?.origin?.file === this.file.origin.file) tables.remove(standIn);
         views.add(change.name.table.toLowerCase());
@@ -102,7 +102,7 @@ export class Session {
     return [];
   }
 
-  /** Adds a row of information_schema.TABLES. What an earlier row says stays. */
+  /** Adds a row of information_schema.TABLES. The values of an earlier row take precedence. */
   addSizes(name: SqlTableName, sizes: ImportedTable): void {
     const entry = this.named(
       this.server.tables.find(name, (one) => !this.sized.has(one)),
@@ -198,7 +198,10 @@ export class Session {
     return [];
   }
 
-  /** A table whose database no file names is taken to be in this one, unless the files have other databases. */
+  /**
+   * Sets the TiFlash replicas of a database's tables. Tables without a database count too, unless there are other
+   * databases.
+   */
   private replicateDatabase({ database = this.file.database, replicas }: Of<'replicateDatabase'>): void {
     const { tables, replicated } = this.server;
     const isOwn = (other: string | undefined) => other?.toLowerCase() === database?.toLowerCase();
@@ -228,7 +231,7 @@ export class Session {
     }
     const other = tables.find(target, (one) => one !== entry && this.isOfOtherScript(one));
     if (other !== undefined && other !== entry) {
-      // Sizes that were taken after the migration have the new name already.
+      // Sizes that were measured after the migration already have the new name.
       if (other.definition !== undefined || (entry.sizes !== undefined && entry.definition === undefined))
         return [message(messages.hasTable, { name: sqlTableName(target) })];
       entry.sizes = other.sizes ?? entry.sizes;
@@ -268,15 +271,18 @@ export class Session {
     return [];
   }
 
-  /** Within one script, `orders` and `archive.orders` are two tables. */
+  /**
+   * Returns whether another script defined a table. Within one script, `orders` and `archive.orders` are different
+   * tables.
+   */
   private readonly isOfOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
 
-  /** A temporary table hides a table of its name. */
+  /** Returns the table of a name. A temporary table hides a permanent table of the same name. */
   private existing(name: SqlTableName): Entry | undefined {
     return this.temporary.find(this.qualified(name)) ?? this.server.tables.find(this.qualified(name));
   }
 
-  /** The entry, which learns its database from the name, or a new one. */
+  /** Returns the entry, with a missing database filled in from the name. Creates the entry if it is undefined. */
   private named(entry: Entry | undefined, name: SqlTableName): Entry {
     if (entry === undefined) return this.server.tables.add({ name });
     if (entry.name.database === undefined && name.database !== undefined)

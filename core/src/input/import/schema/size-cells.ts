@@ -1,22 +1,25 @@
-/** The cells of a row of information_schema.TABLES. */
+/** Reads the cells of a row of information_schema.TABLES. */
 
 import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
 
 const namesListed = 5;
 
-/** `database.table`, as far as the row has them. */
+/** Returns `database.table`, or only the table if the row has no database. */
 export function nameOf(row: Row): string {
   const [database, table] = [cellOf(row, 'table_schema'), row.get('table_name') || 'NULL'];
   return database === undefined ? table : `${database}.${table}`;
 }
 
-/** The first few names, for a message. */
+/** Returns the first few names, for a message. */
 export function listOf(names: readonly string[]): string {
   return names.slice(0, namesListed).join(', ') + (names.length > namesListed ? ', …' : '');
 }
 
-/** Also as spreadsheets write it: `3,3471E+11`, `1.234.567`, `412,00`. NaN for anything else. */
+/**
+ * Parses a count, also in spreadsheet formats such as `3,3471E+11`, `1.234.567` and `412,00`. Returns NaN if it is
+ * invalid.
+ */
 export function countOf(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const grouped = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];

@@ -1,4 +1,4 @@
-/** Rows of sums among the sizes of tables: those of a spreadsheet, and those of `WITH ROLLUP`. */
+/** Removes rows of totals from a list of table sizes. They come from spreadsheets and from `WITH ROLLUP`. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
@@ -17,22 +17,22 @@ const messages = {
 };
 
 const summedColumns = ['table_rows', 'data_length', 'index_length'];
-/** As a word of its own, so `order_total` is a table. */
+/** Matches a word for a total. It must be a separate word, so `order_total` is still a table. */
 const sumWord =
   /(?:^|[\s(*<[-])(?:(?:sub|grand)?totals?|sums?|all)(?:$|[\s):*>\]-])|[合总小共][计計]|汇总|总和|總計/i;
-/** A spreadsheet shows six digits of a long number. */
+/** The relative tolerance of a sum. A spreadsheet shows only six digits of a long number. */
 const tolerance = 2e-5;
 
 interface Entry {
   readonly row: Row;
   readonly schema: string | undefined;
-  /** Of `summedColumns`; undefined where a cell has no count. */
+  /** The values of `summedColumns`. A value is undefined if its cell is empty. */
   readonly counts: readonly (number | undefined)[];
-  /** Whether its name is missing or is a word for a sum. */
+  /** True if the row's name is missing or is a word for a total. */
   readonly isMarked: boolean;
 }
 
-/** The rows that name a table, and warnings that name the others. */
+/** Returns the rows that are tables, and warnings that name the other rows. */
 export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Message[] } {
   const entries = rows.map(entryOf);
   const plain = entries.filter(({ isMarked }) => !isMarked);
@@ -52,7 +52,7 @@ export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Mess
     rows: entries.filter((entry) => !sums.has(entry) && !nameless.has(entry)).map(({ row }) => row),
     warnings: [
       ...warn(messages.sums, [...sums]),
-      // A heading has no figures.
+      // A row without figures is a heading, and needs no warning.
       ...warn(messages.nameless, [...nameless].filter(sizeOf)),
       ...warn(messages.kept, doubtful),
     ],
@@ -84,7 +84,7 @@ function hasTotal(entry: Entry, total: readonly number[] = []): boolean {
   return sizeOf(entry) > 0 && entry.counts.every(isNear);
 }
 
-/** A marked row may sum up all tables, those of its schema, or those that stand directly above or below it. */
+/** Returns the marked rows that equal the total of all tables, of their schema, or of the rows directly above or below. */
 function markedSums(entries: readonly Entry[], tables: readonly Entry[]): Entry[] {
   const marks = entries.flatMap(({ isMarked }, index) => (isMarked ? [index] : []));
   if (marks.length === 0) return [];
@@ -102,18 +102,18 @@ function markedSums(entries: readonly Entry[], tables: readonly Entry[]): Entry[
     );
 }
 
-/** A sum with any other name is the first or last row of its schema, or of all. */
+/** Returns the totals that have an ordinary name. Such a row must be first or last in its schema or in the whole list. */
 function unmarkedSums(plain: readonly Entry[]): Set<Entry> {
   const sums = new Set([...groupBy(plain, ({ schema }) => schema).values()].flatMap(sumAtAnEnd));
   return new Set([...sums, ...sumAtAnEnd(plain.filter((entry) => !sums.has(entry)))]);
 }
 
 function sumAtAnEnd(group: readonly Entry[]): Entry[] {
-  // With one other table, it may be a copy.
+  // With only one other table, an equal row may be a copy of that table.
   if (group.filter(sizeOf).length < 3) return [];
   return [...group.slice(-1), ...group.slice(0, 1)].filter((entry) => {
     const others = group.filter((other) => other !== entry);
-    // Small or round figures add up by chance, and a large table may have a copy beside small ones.
+    // Small or round figures can add up by chance, and a copy of a large table resembles the total.
     const isExact = entry.counts.some(
       (count = 0) => count >= 1e6 && `${count}`.replace(/0+$/, '').length >= 4,
     );

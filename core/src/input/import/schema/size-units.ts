@@ -1,4 +1,4 @@
-/** Lengths that a query turned into KB, MB or GB. */
+/** Detects table sizes that a query converted from bytes to KB, MB or GB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { cellOf } from '../tables/table';
@@ -14,19 +14,19 @@ const messages = {
   ),
 };
 
-/** An INT. Lengths in KB give less for all rows below 4 KB. */
+/** The smallest plausible row, which is one INT. Lengths in KB give less than this for all rows below 4 KB. */
 const rowBytesLeast = 4;
-/** A smaller table with stale statistics changes no answer. */
+/** The fewest rows of a table that is checked. Stale statistics of a smaller table change no answer. */
 const rowsLeast = 1000;
 
 export interface UnitFault {
-  /** Whether most tables have fewer bytes than rows. Stale statistics do not explain that. */
+  /** True if most tables have fewer bytes than rows, which stale statistics cannot explain. */
   readonly isCertain: boolean;
   readonly row: Row;
   readonly problem: Message;
 }
 
-/** The largest table that has too few bytes for its rows. Compressed tables may have any size. */
+/** Reports the largest table that has too few bytes for its rows. Compressed tables are skipped. */
 export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
   const tables = rows
     .filter((row) => !isCompressed(row))
@@ -55,7 +55,7 @@ export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
     ({ data, count, mean = 0 }) => data !== undefined && data < count * Math.max(rowBytesLeast, mean / 100),
   );
   if (small !== undefined) return fault(small, 'data_length', false);
-  // MyISAM has a page of index even without one.
+  // MyISAM reports one page of index even for a table without an index.
   const smallIndex = tables.find(({ index, count }) => index && index < count && index % 1024 !== 0);
   return smallIndex && fault(smallIndex, 'index_length', false);
 }

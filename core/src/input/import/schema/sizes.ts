@@ -1,4 +1,4 @@
-/** Tables from the rows of information_schema.TABLES, of MySQL, MariaDB or TiDB. */
+/** Reads table sizes from the rows of information_schema.TABLES in MySQL, MariaDB or TiDB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { ImportedTable, Read } from '../inventory';
@@ -26,7 +26,10 @@ const messages = {
 const countColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length'];
 const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];
 
-/** Column names are in lower case. Leaves out views, system schemas and rows of sums. Undefined for the rows of another table. */
+/**
+ * Reads rows with lower-case column names, except views, system schemas and totals. Returns undefined for another
+ * table's rows.
+ */
 export function readTableSizes(rows: readonly Row[]): Read {
   const [first] = rows;
   if (!first?.has('table_name') || ![...countColumns, ...keyColumns].some((column) => first.has(column)))
@@ -45,7 +48,7 @@ export function readTableSizes(rows: readonly Row[]): Read {
       return { ok: false, problem: message(messages.notNumber, args), line: rows.indexOf(row) + 1 };
     }
     const [count, rowBytes, data, index = 0] = counts;
-    // A name comes again for each partition, or where TABLE_SCHEMA was not selected.
+    // A name repeats for each partition, or if TABLE_SCHEMA was not selected.
     const before = tables.get(name);
     const key = `${counts} ${name}`;
     if (seen.has(key) && cellOf(row, 'table_schema') !== undefined) {
@@ -76,7 +79,10 @@ export function readTableSizes(rows: readonly Row[]): Read {
   return { ok: true, result: [{ tables: [...tables.values()], warnings }] };
 }
 
-/** Without TABLE_TYPE, a view shows by having no counts. MariaDB has a type of its own for tables with a history. */
+/**
+ * Returns whether a row is a user's table. Without TABLE_TYPE, a row without counts is a view. SYSTEM VERSIONED is
+ * MariaDB's.
+ */
 function holdsData(row: Row): boolean {
   if (isSystemSchema(cellOf(row, 'table_schema'))) return false;
   const type = cellOf(row, 'table_type');
@@ -84,7 +90,10 @@ function holdsData(row: Row): boolean {
   return [...countColumns, ...keyColumns].some((column) => cellOf(row, column) !== undefined);
 }
 
-/** TiDB calls its engine InnoDB too. Without its own columns it shows by lengths that are not whole pages. */
+/**
+ * Returns the source of the sizes. TiDB also reports InnoDB, but has its own columns and lengths that are not whole
+ * pages.
+ */
 function counterOf(rows: readonly Row[]): 'innodb' | 'tidb' {
   if ([...(rows[0]?.keys() ?? [])].some((column) => column.startsWith('tidb_'))) return 'tidb';
   const lengths = rows.flatMap((row) => {

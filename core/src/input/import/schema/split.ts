@@ -1,4 +1,7 @@
-/** Splits a text into statements as the `mysql` client does. What a client, a shell or a person wrote between them is text. */
+/**
+ * Splits a text into statements as the `mysql` client does. Anything between statements becomes a piece of the kind
+ * `text`.
+ */
 
 import { endOfQuoted, matchLength, tokensOf } from '../../formats/sql/tokens';
 import { sqlPrompt } from '../terminal/lines';
@@ -9,11 +12,11 @@ export type Piece = { readonly from: number; readonly to: number } & (
       /** A statement about tables, indexes, views, databases or placement. */ readonly kind: 'schema';
       readonly read: ReadTerms | undefined;
     }
-  /** `routine` has statements in its body, and `other` is any other statement. `text` is no SQL. */
+  /** `routine` has statements in its body, and `other` is any other statement. `text` is not SQL. */
   | { readonly kind: 'routine' | 'other' | 'comment' | 'prompt' | 'text' }
 );
 
-/** White space, empty statements, and the marks around code in a comment. */
+/** Matches white space, empty statements, and the marks around code in a comment. */
 const gap =
   /(?:[\s;]|\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)|\*\/|\\[Gg-](?: enable the sandbox mode)?|SET STATEMENT [\w=, ]{1,200} FOR ){1,999}/y;
 const otherVerb =
@@ -24,16 +27,16 @@ const schemaObjects = /^(?:TABLES?|INDEX|DATABASE|SCHEMA|VIEW|POLICY|RANGE)$/;
 const routineObjects = /^(?:PROCEDURE|FUNCTION|TRIGGER|EVENT|PACKAGE)$/;
 const otherObjects =
   /^(?:USER|ROLE|SEQUENCE|PREPARE|TABLESPACE|UNDO|LOGFILE|SERVER|RESOURCE|INSTANCE|BINDING|SESSION|STATS)$/;
-/** MariaDB runs such a block at once. */
+/** Matches the start of an anonymous block, which MariaDB runs immediately. */
 const block = /BEGIN NOT ATOMIC/iy;
-/** The heading of a column, or a sentence. */
+/** Matches a column heading or a sentence that begins like a statement. */
 const notStatement =
   /^Create (?:Table|Database)(?:\s*$|["\t]| *[:|])|^(?:Create|Alter|Drop|Rename) [a-z]+ [\w ]+\.(?:\s|$)/;
-/** A row of `SHOW CREATE` that was pasted without its heading, up to its statement. */
+/** Matches the text before the statement in a row of `SHOW CREATE` that was pasted without its heading. */
 const cellStart =
   /(?:[|\t>]|(?:^|[,;\t])"|(?:Table|Database|Policy):) {0,16}(?=CREATE (?:TABLE [^(]{1,200}\(|DATABASE |PLACEMENT POLICY ))/i;
 
-/** Never throws. A statement about the schema that is never closed has no `read`, and is the last piece. */
+/** Yields the pieces of a text, and never throws. An unclosed schema statement has no `read`, and is the last piece. */
 export function* piecesOf(text: string): Generator<Piece> {
   let delimiter = ';';
   let lineEnd = -1;
@@ -59,7 +62,7 @@ export function* piecesOf(text: string): Generator<Piece> {
 interface Position {
   readonly text: string;
   readonly from: number;
-  /** The start of the line's text from `from` on. */
+  /** The rest of the line after `from`, up to 400 characters. */
   readonly line: string;
   readonly lineEnd: number;
   readonly delimiter: string;
@@ -72,7 +75,7 @@ function pieceAt(position: Position): Piece {
   const prompt = sqlPrompt.exec(line)?.[0];
   if (prompt !== undefined) return { kind: 'prompt', from, to: from + prompt.length };
   if (/^USE[\s`]/i.test(line)) {
-    // The client takes USE without a delimiter.
+    // The client accepts USE without a delimiter.
     const read = readTerms(line, 0, delimiter);
     if (read?.terms.length === 2) return { kind: 'schema', from, to: from + read.end, read };
   }
@@ -101,7 +104,7 @@ function inCell(statement: string, from: number, to: number): Piece {
   return { kind: 'schema', from, to, read };
 }
 
-/** What a CREATE, ALTER, DROP or RENAME is about, such as `TABLE`. */
+/** Returns the kind of object that a CREATE, ALTER, DROP or RENAME affects, such as `TABLE`. */
 function objectAt(text: string, from: number): string {
   if (text.startsWith('CREATE TABLE ', from) || text.startsWith('DROP TABLE ', from)) return 'TABLE';
   let [count, hasOptions] = [0, false];
@@ -114,13 +117,16 @@ function objectAt(text: string, from: number): string {
   return '';
 }
 
-/** An apostrophe as in “it's” opens no string: a sentence may begin with a word of SQL. */
+/**
+ * The pattern of a quote or a comment. It excludes an apostrophe as in “it's”, because a sentence may begin with an
+ * SQL word.
+ */
 const quoteOrComment = String.raw`(?<![a-zI])'|'(?!(?:s|t|re|ve|ll|m|d) )|["\x60#]|--(?=\s)|/\*(?![TM]?!)|\\.`;
 const marksOf = (delimiters: readonly string[]) =>
   new RegExp(`(${delimiters.map((one) => one.replace(/\W/g, '\\$&')).join('|')})|${quoteOrComment}|\\n`, 'g');
 const usualMarks = marksOf([';']);
 
-/** Finds the end without making tokens, because a dump may have hundreds of megabytes of rows. */
+/** Returns the end of a statement without tokenizing it, because a dump may have hundreds of megabytes of rows. */
 function endOfOther({ text, from, delimiter }: Position, isBody = false): number {
   const marks = delimiter === ';' ? usualMarks : marksOf(isBody ? [delimiter] : [delimiter, ';']);
   marks.lastIndex = from;
@@ -140,18 +146,21 @@ function endOfOther({ text, from, delimiter }: Position, isBody = false): number
   return text.length;
 }
 
-/** Tools for migrations take a body without DELIMITER. Then it ends with the END of its first BEGIN. */
+/**
+ * Returns the end of a routine. Migration tools allow a body without DELIMITER, which ends at the END of its first
+ * BEGIN.
+ */
 function endOfRoutine(position: Position): number {
   const { text, from, delimiter } = position;
   if (delimiter !== ';') return endOfOther(position, true);
   let [depth, before] = [0, ''];
-  // Where a column is called `begin`, the count never returns to zero.
+  // The fallback if the depth never returns to zero, as when a column is named `begin`.
   let likelyEnd: number | undefined;
   for (const token of tokensOf(text, from)) {
     const word = text.slice(token.from, Math.min(token.to, token.from + 16)).toUpperCase();
     if (word === ';' && depth <= 0) return token.to;
     if (word === ';' && before === 'END') likelyEnd = token.to;
-    // A body has no routine in it.
+    // Routines do not nest, so the next routine ends this one.
     if (token.from > from && isRoutine(word, text, token.from)) return likelyEnd ?? token.from;
     if (before === 'END' && /^(?:IF|LOOP|WHILE|REPEAT|FOR)$/.test(word)) depth++;
     else if (before !== '.' && before !== 'END' && (word === 'BEGIN' || word === 'CASE')) depth++;

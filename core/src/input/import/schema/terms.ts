@@ -1,34 +1,34 @@
-/** One statement as a tree of its parentheses. */
+/** Parses one statement into a tree of terms, nested by its parentheses. */
 
 import { readLiteral } from '../../formats/sql/literal';
 import { tokenFrom } from '../../formats/sql/tokens';
 
 export interface Term {
-  /** A word, number or symbol in upper case. Empty for what is quoted, so that it is never taken for a keyword. */
+  /** A word, number or symbol in upper case. Empty for a quoted term, so that it never matches a keyword. */
   readonly word: string;
-  /** As written, with its quotes. */
+  /** The term as written, with its quotes. */
   readonly text: string;
-  /** Of `(`: the terms up to its `)`. */
+  /** For `(`, the terms up to the matching `)`. */
   readonly inner?: readonly Term[];
 }
 
 export interface ReadTerms {
   readonly terms: readonly Term[];
-  /** The offset behind the statement and its delimiter. */
+  /** The offset after the statement and its delimiter. */
   readonly end: number;
   readonly hasDelimiter: boolean;
 }
 
-/** The start of a line that is no part of the statement above it: another statement, or what a client or a shell prints. */
+/** Matches a line that cannot continue a statement: another statement, or the output of a client or a shell. */
 export const otherLine =
   /(?:(?:CREATE|ALTER|DROP|RENAME) +TABLE\b|CREATE +(?:UNIQUE +)?INDEX\b|DROP +INDEX +\S+ +ON\b|DELIMITER +\S+\s*$|(?:mysql|mariadb|tidb)(?: ?\[.{0,80}\])?> |\d+ rows? in set|Query OK|ERROR \d|\*{3}|\+--|\| |\x60{3}|Create Table:|GO\s*$)/imy;
 
-/** Prose may follow a pasted CREATE TABLE without `;`. After its columns, only these words begin a line of it. */
+/** Matches the words that can start a line of CREATE TABLE after its columns. Without `;`, any other line is prose. */
 const optionStart =
   /^(?:[(),=]|(?:SUB)?PARTITIONS?|ENGINE|DEFAULT|CHAR(?:SET|ACTER)|COLLATE|COMMENT|\w+_\w+|PLACEMENT|TTL|TABLESPACE|STORAGE|COMPRESSION|ENCRYPTION|CHECKSUM|INTERVAL|FIRST|LAST|WITH|ON|IGNORE|REPLACE|AS|SELECT|BY)$/;
 const needsMore = /^(?:[,=]|BY|AS|PARTITIONS|POLICY|SET|COLLATE|COMMENT)$/;
 
-/** These attributes of a column bear on no key. They are half of a dump's tokens, so they are stepped over at once. */
+/** Matches the column attributes that affect no key. They are half of a dump's tokens, so skipping them saves time. */
 const plainAttributes =
   /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|(?:CHARACTER SET|COLLATE) \w+)(?=[\s,)])){1,9}/y;
 
@@ -93,7 +93,7 @@ function isTableHead(terms: readonly Term[]): boolean {
   );
 }
 
-/** The name without its quotes. */
+/** Returns a term's name without its quotes. */
 export function nameOf(term: Term | undefined): string {
   if (term === undefined) return '';
   const { word, text } = term;
@@ -119,19 +119,19 @@ export class Cursor {
 
   constructor(private readonly terms: readonly Term[]) {}
 
-  /** The keyword that stands `ahead` terms further on. Empty for a quoted name and at the end. */
+  /** Returns the keyword `ahead` terms further on, or '' for a quoted name and at the end. */
   word(ahead = 0): string {
     return this.terms[this.at + ahead]?.word ?? '';
   }
 
-  /** Steps over these words if they come next, in this order. */
+  /** Consumes these words if they come next in this order, and returns whether they did. */
   take(...words: readonly string[]): boolean {
     if (!words.every((word, ahead) => this.word(ahead) === word)) return false;
     this.at += words.length;
     return true;
   }
 
-  /** Steps over one of these words, and returns it. */
+  /** Consumes one of these words if it comes next, and returns it. */
   takeOne(...words: readonly string[]): string | undefined {
     return words.includes(this.word()) ? this.next()?.word : undefined;
   }

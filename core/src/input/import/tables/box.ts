@@ -1,4 +1,4 @@
-/** The table that `mysql` draws with `+`, `-` and `|`. */
+/** Parses the table that `mysql` draws with `+`, `-` and `|`. */
 
 import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, rowOf } from '../terminal/block';
@@ -7,10 +7,10 @@ import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
-/** Far more than a row has, so that one huge line cannot fill the memory. */
+/** The most cells in a row. The limit keeps one huge line from filling the memory. */
 const piecesMost = 100_000;
 
-/** Reads from the top border, or from the header where a selection began there. */
+/** Reads a table from its top border, or from its header if the paste starts there. */
 export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
   const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
   const hasTop = text(at).startsWith('+--');
@@ -62,11 +62,14 @@ function endOfOther(lines: readonly Line[], from: number): number {
   return lines.length;
 }
 
-/** A cell may hold line breaks: its row goes on until a line ends in `|` and another row or the border follows. */
+/**
+ * Returns the index after a row's last line. A cell may have line breaks, so a row ends at a `|` before a row or a
+ * border.
+ */
 function endOfRow(lines: readonly Line[], from: number, columns: readonly string[]): number {
   const isWhole = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
   for (let index = from; index < lines.length; index++) {
-    // A cell does not swallow the next row.
+    // A cell never extends into a line that is a complete row.
     if (index > from && isWhole(index)) return from + 1;
     const next = lines[nextFilled(lines, index + 1)]?.text ?? '';
     const isClosed = lines[index]?.text.trimEnd().endsWith('|');
@@ -97,7 +100,7 @@ function cellsOf(row: string, columns: readonly string[], border: string): strin
   if (corners.every((corner) => row[corner] === '|')) {
     return columns.map((_, column) => row.slice((corners[column] ?? 0) + 1, corners[column + 1]).trim());
   }
-  // Wide characters shift the bars. Then the bars that are too many belong to the free text.
+  // Wide characters misalign the bars. The extra bars are then assumed to be part of the free-text cell.
   const free = columns.findIndex(isFreeText);
   if (free < 0) return undefined;
   const joined = pieces.slice(free, free + extra + 1).join('|');

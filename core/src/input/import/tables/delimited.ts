@@ -1,4 +1,4 @@
-/** Rows with tabs, as `mysql -B` prints them, and a spreadsheet's CSV with commas or semicolons. */
+/** Parses tab-separated rows, as `mysql -B` prints them, and CSV with commas or semicolons. */
 
 import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, rowOf, withOpenEnd } from '../terminal/block';
@@ -19,7 +19,7 @@ interface Reading {
   readonly isKnownHeader: (index: number) => boolean;
 }
 
-/** Every line up to the last row is read, refused, or named in a warning. */
+/** Reads a delimited table. Every line up to the last row is read, rejected, or named in a warning. */
 export function readDelimited({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
   const layout = headerAt(lines, at);
   const reader = layout && readerFor(layout.columns);
@@ -68,7 +68,7 @@ function headerAt(lines: readonly Line[], at: number): Layout | undefined {
   const text = lines[at]?.text ?? '';
   const delimiter = text.length > headerLengthMost ? undefined : headerStart.exec(text)?.[1];
   if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';') return undefined;
-  // The columns of a query are listed in the same way, but no values follow them.
+  // A query's list of columns looks like a header, but no values follow it.
   if (delimiter === ',' && /^\w+ *, |[^,], *$/.test(text)) {
     const below = cellsOf(lines[nextFilled(lines, at + 1)]?.text ?? '', delimiter);
     const isValue = (cell: string) => /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+$/.test(cell);
@@ -93,7 +93,7 @@ function rowAt({ lines, layout, shape }: Reading, index: number): DelimitedRecor
   return isOtherOutput(text) && !shape.hasFigures(cells) ? undefined : record;
 }
 
-/** The index of the next line that has the values of a row. Undefined where the header of another result comes first. */
+/** Returns the index of the next line that is a row, or undefined if another result's header comes first. */
 function nextRow(reading: Reading, from: number): number | undefined {
   const { lines, layout, shape, isKnownHeader } = reading;
   for (let index = from + 1; index < lines.length; index++) {
@@ -102,25 +102,25 @@ function nextRow(reading: Reading, from: number): number | undefined {
     if (cells === undefined) continue;
     if (shape.hasFigures(cells)) return index;
     if (shape.isOtherHeader(cells)) return undefined;
-    // Commas are in any text, but tabs are not.
+    // Commas occur in any text, but a line with tabs is likely a row.
     if (layout.delimiter === '\t') return index;
   }
   return undefined;
 }
 
-/** Whether the first line after the last row is the rest of a row, and not other output. */
+/** Returns whether the first line after the last row is a truncated row, and not other output. */
 function breaksOff(reading: Reading, index: number, isInComment: boolean): boolean {
   const { lines, layout, shape } = reading;
   const text = lines[index]?.text ?? '';
   if (isOtherOutput(text) || beginsOther(text, lines[index + 1]?.text ?? '')) return false;
   if (isBlank(lines[index - 1]?.text ?? ''))
     return shape.isDamagedRow(text, isInComment) && shape.hasFigures(cellsOf(text, layout.delimiter));
-  // One word may be what is left of a row. A comment ends in a line break.
+  // A single word may be the remainder of a row. A complete comment line ends in a line break.
   const isWord = /^"?[\w.:-]+"?$/.test(text) && !(isInComment && index < lines.length - 1);
   return isWord || shape.isDamagedRow(text, isInComment);
 }
 
-/** Whether the line is the header of another result of `mysql -B`: names alone, as many as the next line has cells. */
+/** Returns whether a line is the header of another `mysql -B` result: only names, as many as the next line has cells. */
 function beginsOther(text: string, next: string): boolean {
   return (
     /^[a-z_@()*\t ]+$/i.test(text) &&

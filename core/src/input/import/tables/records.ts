@@ -1,4 +1,4 @@
-/** The cells of one record with a delimiter. A record may take several lines. */
+/** Splits one delimited record into cells. A record may span several lines. */
 
 import { dsvFormat } from 'd3-dsv';
 import { isPrompt, type Line } from '../terminal/lines';
@@ -8,17 +8,17 @@ export type Delimiter = '\t' | ',' | ';';
 
 export interface Layout {
   readonly delimiter: Delimiter;
-  /** In lower case. A column without a name is empty. */
+  /** The column names in lower case. A column without a name is empty. */
   readonly columns: readonly string[];
 }
 
 export interface DelimitedRecord {
   readonly cells: readonly string[];
-  /** The index of the first line after it. */
+  /** The index of the first line after the record. */
   readonly end: number;
 }
 
-/** Far above the longest `CREATE TABLE`. A longer line is not split, because its cells could fill the memory. */
+/** The longest line that is split, far above any `CREATE TABLE`. The cells of a longer line could fill the memory. */
 const lengthMost = 2 * 2 ** 20;
 const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
 const inQuotes = '[^"]*(?:""[^"]*)*';
@@ -34,16 +34,16 @@ function syntaxOf(delimiter: Delimiter) {
 
 const syntaxes = { '\t': syntaxOf('\t'), ',': syntaxOf(','), ';': syntaxOf(';') };
 
-/** The cells of a text, without the spaces and quotes around them. */
+/** Returns the cells of a text, without the spaces and quotes around them. */
 export function cellsOf(text: string, delimiter: Delimiter): string[] {
   if (text.length > lengthMost) return [];
   const { parser, quotedCell } = syntaxes[delimiter];
-  // `mysql -B` escapes where a spreadsheet quotes, and its quotes are plain text.
+  // `mysql -B` uses backslash escapes instead of quoting, so its quotes are plain text.
   if (delimiter === '\t' && quotingOf(text, delimiter) !== 'closed') return text.split('\t').map(unescaped);
   return (parser.parseRows(text.replace(quotedCell, '$1$2'))[0] ?? []).map((cell) => cell.trim());
 }
 
-/** The record that begins at a line. Undefined where a quote of a CSV does not close at the end of a cell. */
+/** Returns the record that begins at a line, or undefined if a CSV quote does not close at the end of a cell. */
 export function recordAt(lines: readonly Line[], from: number, layout: Layout): DelimitedRecord | undefined {
   const quoted = quotedRecord(lines, from, layout.delimiter);
   if (layout.delimiter !== '\t') return quoted;
@@ -51,7 +51,7 @@ export function recordAt(lines: readonly Line[], from: number, layout: Layout): 
   if (quoted?.cells.length !== width || isRawStatement(lines[from]?.text ?? ''))
     return rawRecord(lines, from, layout);
   if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
-  // A comment of `mysql -B` may begin with a quote. It must not swallow the rows up to the next quote.
+  // A comment of `mysql -B` may begin with a quote, which must not join the rows up to the next quote.
   const raw = rawRecord(lines, from, layout);
   return raw.cells.length === width ? raw : quoted;
 }
@@ -64,7 +64,10 @@ function unescaped(cell: string): string {
   return cell.replace(/\\([nt0\\])/g, (all, letter: string) => batchEscapes[letter] ?? all).trim();
 }
 
-/** Only a quote at the start of a cell opens it (RFC 4180), so `5" disks` is plain text. */
+/**
+ * Returns the state of a text's quoting. Only a quote at the start of a cell counts (RFC 4180), so `5" disks` is
+ * plain text.
+ */
 function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'open' | 'broken' {
   const { quotedCell, quote } = syntaxes[delimiter];
   if (text.length > lengthMost) return 'broken';
@@ -89,7 +92,7 @@ function quotedRecord(
   return undefined;
 }
 
-/** `mysql -B --raw` prints the line breaks and tabs of a comment or a statement as they are. */
+/** Reads a record of `mysql -B --raw`, which does not escape the line breaks and tabs in a comment or a statement. */
 function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): DelimitedRecord {
   const text = (index: number) => lines[index]?.text ?? '';
   const free = columns.findIndex(isFreeText);
@@ -105,7 +108,7 @@ function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): D
   const record = joined(lines, from, end);
   const cells = record.length > lengthMost ? [] : record.split('\t').map(unescaped);
   const extra = cells.length - columns.length;
-  // With more, it may be two rows that lost their line break.
+  // Very many extra cells may be two rows that lost their line break, so they are not merged.
   if (free < 0 || extra <= 0 || extra >= columns.length - 1) return { cells, end };
   return { cells: cells.toSpliced(free, extra + 1, cells.slice(free, free + extra + 1).join('\t')), end };
 }

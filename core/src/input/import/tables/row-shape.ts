@@ -1,4 +1,4 @@
-/** What the rows of a delimited table look like, so that a line can be told from a heading or from other output. */
+/** Learns the shape of a delimited table's rows, to distinguish rows from headings and other output. */
 
 import { isBlank } from '../terminal/lines';
 import { cellsOf, type Layout } from './records';
@@ -6,7 +6,7 @@ import { isEllipsis } from './stray';
 
 const clientNote = /^(?:(?:mysql|mariadb)\w*: |(?:warning|note|error)[ :]|#|-- )/i;
 
-/** A number, a size, a version or an address. */
+/** Returns whether a cell is a figure: a number, a size, a version or an address. */
 function isFigure(cell: string | undefined): boolean {
   return cell !== undefined && /^\d\S*$|^\d[\d ,.]*$|:\d+$/.test(cell);
 }
@@ -14,9 +14,9 @@ function isFigure(cell: string | undefined): boolean {
 export class RowShape {
   /** The columns in which a row had a figure. */
   private readonly figures = new Set<number>();
-  /** The columns up to the last that has a name. */
+  /** The number of columns up to the last named column. */
   private readonly named: number;
-  /** Whether the rows end in a delimiter that the header lacks. The first row decides. */
+  /** True if the rows end in a delimiter that the header lacks. The first row decides. */
   private hasOwnEnd: boolean | undefined;
 
   constructor(private readonly layout: Layout) {
@@ -36,20 +36,20 @@ export class RowShape {
     return cells.length >= this.named && cells.length <= length;
   }
 
-  /** Whether the cells have a figure or NULL where the rows have figures. Until a row has one, any column will do. */
+  /** Returns whether the cells have a figure or NULL in a column of figures. Until a row has a figure, any column counts. */
   hasFigures(cells: readonly string[]): boolean {
     const isValue = (cell: string | undefined) => isFigure(cell) || cell === 'NULL';
     return this.figures.size === 0 ? cells.some(isValue) : [...this.figures].some((at) => isValue(cells[at]));
   }
 
-  /** Whether the cells are the header of another result: names, also where the rows have figures. */
+  /** Returns whether the cells are the header of another result: all are names, even in the columns of figures. */
   isOtherHeader(cells: readonly string[]): boolean {
     return this.figures.size > 0 && cells.every((cell) => /^(?!NULL$)[a-z_@][\w@()* ]*$/i.test(cell));
   }
 
   /**
-   * Whether a line that is no row is what is left of one: cut, wrapped, or with other delimiters. It takes more to show
-   * that where the line may continue a comment.
+   * Returns whether a line is a damaged row, which is truncated, wrapped, or has other delimiters. More evidence is
+   * needed if the line may continue a comment.
    */
   isDamagedRow(text: string, isInComment: boolean): boolean {
     if (isBlank(text) || clientNote.test(text)) return false;

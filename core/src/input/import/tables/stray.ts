@@ -1,4 +1,4 @@
-/** Lines between the rows of a table that are no rows: headings, and warnings of the client. */
+/** Handles stray lines between the rows of a table, such as headings and the client's warnings. */
 
 import { message, tr } from '../../../base/messages/message';
 import type { Read } from '../inventory';
@@ -14,21 +14,24 @@ const messages = {
 };
 
 const linesNamed = 5;
-/** A box, `\G`, JSON, a statement, `tiup cluster display` and kubectl. */
+/** Matches the start of a boxed table, `\G` output, JSON, a statement, `tiup cluster display` or kubectl's output. */
 const otherOutput =
   /^(?:\+--|\*{3,} \d|\{\s*(?:"|$)|\[\s*(?:\{|$)|(?:CREATE|ALTER|DROP|RENAME|USE) |(?:create|alter|drop|rename) table |Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4})/;
 
-/** Whether the line ends a result, or begins the output of another command. */
+/** Returns whether a line ends a result, or begins the output of another command. */
 export function isOtherOutput(text: string): boolean {
   return isPrompt(text) || otherOutput.test(text) || rowsInSet(text) !== undefined;
 }
 
-/** Whether the line stands for rows that someone took out. */
+/** Returns whether a line is an ellipsis that replaces omitted rows. */
 export function isEllipsis(text: string): boolean {
   return /^[\s[(]*(?:\.{3,}|…+)[\s\])]*$/.test(text);
 }
 
-/** The index of the first line from `from` on that `isOwn` to the table, or that is neither a heading nor a warning. */
+/**
+ * Skips headings and warnings from `from` on. Returns the index of the first line that `isOwn` accepts or that is
+ * other output.
+ */
 export function endOfNotes(lines: readonly Line[], from: number, isOwn: (text: string) => boolean): number {
   const isNote = (text: string) => !isOwn(text) && !isOtherOutput(text) && !isEllipsis(text);
   let index = from;
@@ -36,12 +39,12 @@ export function endOfNotes(lines: readonly Line[], from: number, isOwn: (text: s
   return index;
 }
 
-/** Adds the numbers of those lines that are not blank to `stray`. */
+/** Adds the line numbers of the non-blank lines to `stray`. */
 export function addStray(stray: number[], lines: readonly Line[]): void {
   for (const { text, number } of lines) if (!isBlank(text)) stray.push(number);
 }
 
-/** Adds the warnings for the `stray` lines of a table, and for rows that begin `apart` from it. Both are line numbers. */
+/** Adds warnings for a table's `stray` lines, and for the separated rows that begin at `apart`. Both are line numbers. */
 export function withStrayLines(read: Read, stray: readonly number[], apart?: number): Read {
   const [line, second] = stray;
   const lines = stray.slice(0, linesNamed).join(', ') + (stray.length > linesNamed ? ', …' : '');

@@ -1,23 +1,23 @@
-/** The result of a query, in whichever form a client printed it. */
+/** Defines the result of an SQL query, independent of the format in which a client printed it. */
 
 import type { Read } from '../inventory';
 import type { Row } from '../terminal/block';
 
 export interface Table {
-  /** In lower case. */
+  /** The column names in lower case. */
   readonly columns: readonly string[];
   readonly rows: readonly { readonly cells: Row; readonly line: number }[];
 }
 
-/** The reader for a table with these columns; undefined where they are of no known table. */
+/** Returns the reader for a table with these columns, or undefined if the table is unknown. */
 export type ReaderFor = (columns: readonly string[]) => ((table: Table) => Read) | undefined;
 
-/** Columns of free text, which may hold `|` and line breaks. */
+/** Returns whether a column holds free text, which may contain `|` and line breaks. */
 export function isFreeText(column: string | undefined): boolean {
   return column === 'create table' || column === 'create view' || column === 'table_comment';
 }
 
-/** The number in the client's line `3 rows in set (0.01 sec)`. */
+/** Returns the number in the client's line `3 rows in set (0.01 sec)`, or undefined for any other line. */
 export function rowsInSet(text: string | undefined): number | undefined {
   const count = /^(\d+) rows? in set/.exec(text ?? '')?.[1];
   return count === undefined ? undefined : Number(count);
@@ -27,13 +27,13 @@ export function isBorder(text: string): boolean {
   return /^\+-[-+]*\+\s*$/.test(text);
 }
 
-/** A cell's value; undefined where it is absent, empty or NULL. */
+/** Returns a cell's value, or undefined if it is missing, empty or NULL. */
 export function cellOf(cells: Row, column: string): string | undefined {
   const value = cells.get(column)?.trim();
   return value === undefined || /^(?:|null|\(null\)|<null>|\\N)$/i.test(value) ? undefined : value;
 }
 
-/** A cell's number, also as a spreadsheet writes it: `12,000` or `3,3471E+11`. */
+/** Returns a cell's number. It also accepts spreadsheet formats such as `12,000` and `3,3471E+11`. */
 export function numberOf(cells: Row, column: string): number | undefined {
   const value = Number(
     cellOf(cells, column)

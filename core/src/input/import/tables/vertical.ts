@@ -1,4 +1,4 @@
-/** The numbered rows of `NAME: value` that `mysql` prints for `\G`. */
+/** Parses the numbered rows of `NAME: value` lines that `mysql` prints for `\G`. */
 
 import { message } from '../../../base/messages/message';
 import { type Block, broken, type Position, withOpenEnd } from '../terminal/block';
@@ -39,7 +39,8 @@ export function readVertical({ lines, at, command }: Position, readerFor: Reader
   if ((count ?? last) !== rows.length) {
     return broken(lines, end - 1, message(messages.rowCount, { count: count ?? last, found: rows.length }));
   }
-  // At its prompt the client always counts the rows. A statement shows by itself whether it is complete.
+  // An interactive client always prints the row count. A CREATE TABLE needs no count, as its syntax shows if it is
+  // complete.
   const needsCount = sqlPrompt.test(command) && !columns.includes('create table');
   const isInRowMark = /^\*/.test(lines[index]?.text ?? '') && rowNumber(lines[index]) === undefined;
   if (count === undefined && (needsCount || isInRowMark)) {

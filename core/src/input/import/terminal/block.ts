@@ -1,4 +1,4 @@
-/** The output of one command within a pasted text. */
+/** Defines a block, which is the output of one command within a pasted text. */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { Inventory, Read } from '../inventory';
@@ -9,14 +9,14 @@ export interface Position {
   readonly lines: readonly Line[];
   /** The index of the line to read. */
   readonly at: number;
-  /** The prompt and the command above it; empty where the paste has none. */
+  /** The prompt and the command above the line. Empty if the paste has none. */
   readonly command: string;
 }
 
 export interface Block {
-  /** The index of the first line after it. */
+  /** The index of the first line after the block. */
   readonly end: number;
-  /** Undefined for output of another kind. */
+  /** The block's content, or undefined if the output is of an unknown kind. */
   readonly read: Read;
 }
 
@@ -30,13 +30,13 @@ export function refused(problem: Message, line: number | undefined): Read {
   return { ok: false, problem, ...(line === undefined ? {} : { line }) };
 }
 
-/** A block with a problem at the line `at`, or at the last line with text before it. */
+/** Returns a block with a problem at the line `at`, or at the last non-blank line before it. */
 export function broken(lines: readonly Line[], at: number, problem: Message): Block {
   const line = lines.findLast(({ text }, index) => index <= at && text.trim() !== '');
   return { end: Math.max(at, 1), read: refused(problem, line?.number) };
 }
 
-/** Output without a closing line can break off within its last value. Only the missing line break shows it. */
+/** Adds a warning if a block ends the text without a line break, because its last value may then be truncated. */
 export function withOpenEnd(lines: readonly Line[], block: Block): Block {
   const { end, read } = block;
   const last = lines.at(-1);
@@ -47,7 +47,7 @@ export function withOpenEnd(lines: readonly Line[], block: Block): Block {
   };
 }
 
-/** The cells by the names of their columns. */
+/** Returns the cells keyed by the names of their columns. */
 export function rowOf(columns: readonly string[], cells: readonly string[]): Row {
   return new Map(columns.map((column, index) => [column, cells[index] ?? '']));
 }

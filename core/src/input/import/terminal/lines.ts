@@ -1,18 +1,18 @@
-/** The lines of a pasted text, without what a terminal, a pager or an editor added. */
+/** Splits a pasted text into lines, and removes what a terminal, a pager or an editor added. */
 
 export interface Line {
   readonly text: string;
-  /** In the text as it was pasted, from 1. */
+  /** The line number in the pasted text, counted from 1. */
   readonly number: number;
 }
 
-/** Colours and window titles, also as `cat -v` and `less` show them. */
+/** Matches the escape sequences for colours and window titles, also in the form that `cat -v` and `less` show. */
 const escapes =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals write these
   /\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(?:\x07|\x1b\\)|\x1b(?:\(B|[=>])|(?:\^\[|ESC)\[[\d;]*m/g;
 const pager = /^(?:--More--(?:\(\d+%\))?|\(END\)|:|lines \d+-\d+\S*(?: \S+)?)\s*$/;
 
-/** A text that ends in a line break has an empty last line. */
+/** Returns the cleaned lines of a text. A text that ends in a line break has an empty last line. */
 export function linesOf(pasted: string): Line[] {
   const plain = pasted.replace(escapes, '').replaceAll('\uFEFF', '').replaceAll('\u00A0', ' ');
   const lines: Line[] = [];
@@ -26,7 +26,7 @@ export function linesOf(pasted: string): Line[] {
   return withoutIndent(lines);
 }
 
-/** Forums and tickets indent a whole paste. */
+/** Removes the common indentation that forums and tickets add to a paste. */
 function withoutIndent(lines: Line[]): Line[] {
   let indent = Number.POSITIVE_INFINITY;
   for (const { text } of lines) {
@@ -42,7 +42,7 @@ export const continuedPrompt = /^ +-> /;
 const shellPrompt =
   /^(?:\(\S{1,40}\) )?(?:\[[^\]]{1,200}\] ?[$#]|[\w.-]{1,40}@[^\t,;$#%]{1,200}[$#%]|(?:\w{0,4}sh-[\d.]+|\/ )[$#]|[$%»➜❯]|PS [^>]{1,200}>|#(?= (?:tiup|kubectl|mysql|pd-ctl) ))(?: |$)/;
 
-/** Whether the line is a prompt of a shell, of pd-ctl or of a SQL client, with or without a command. */
+/** Returns whether a line is a prompt of a shell, of pd-ctl or of an SQL client, with or without a command. */
 export function isPrompt(text: string): boolean {
   return shellPrompt.test(text) || sqlPrompt.test(text);
 }
@@ -51,14 +51,14 @@ export function isBlank(text: string): boolean {
   return text.trim() === '';
 }
 
-/** The index of the first line from `at` on that is not blank; the number of lines where there is none. */
+/** Returns the index of the first non-blank line from `at` on, or the number of lines if there is none. */
 export function nextFilled(lines: readonly Line[], at: number): number {
   let index = at;
   while (index < lines.length && isBlank(lines[index]?.text ?? '')) index++;
   return index;
 }
 
-/** The cells of a row whose columns begin where the words of `header` do. Words are two spaces apart or more. */
+/** Splits a row at the columns where the titles of `header` begin. Titles are at least two spaces apart. */
 export function cellsBelow(header: string, row: string): string[] {
   const starts = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ index }) => index);
   return starts.map((start, column) => row.slice(start, starts[column + 1]).trim());

@@ -1,4 +1,4 @@
-/** Texts with so many lines that splitting them could fill the memory. */
+/** Limits the number of lines of a pasted text, because splitting a huge text could fill the memory. */
 
 import { message, tr } from '../../../base/messages/message';
 import type { Read } from '../inventory';
@@ -8,13 +8,16 @@ const tooManyLines = tr(
   'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
 );
 
-/** More than 256 MiB of `pd-ctl region` have. */
+/** The most lines in a text. 256 MiB of `pd-ctl region` output have fewer. */
 const linesMost = 12_000_000;
-/** A text with more lines must show its kind within its first characters. */
+/** A text with more lines than this is read only if its first `headLength` characters are recognized. */
 const manyLines = 1_000_000;
 const headLength = 256 * 1024;
 
-/** What `read` makes of a text, unless it has too many lines, or many lines and an unknown beginning. */
+/**
+ * Returns `read(text)`. Gives a problem if the text has too many lines, and undefined if it is long and its start is
+ * unknown.
+ */
 export function withinLineLimit(text: string, read: (text: string) => Read): Read {
   if (!hasMoreLines(text, manyLines)) return read(text);
   if (read(text.slice(0, headLength)) === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** What the readers of pasted output say. */
+/** Holds the messages of the readers of pasted output. */
 
 import { tr } from '../../../base/messages/message';
 
