@@ -1,26 +1,26 @@
-/** How a setting or a field changes in a running cluster. */
+/** Defines change classes, which say how a setting or a field can be changed in a running cluster. */
 
 import { cached } from '../../../base/collections/maps';
 
 /** Changes that take several steps in a fixed order. */
 export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket';
 
-/** What depends on a value that cannot change. */
+/** The reason why a value cannot change. */
 export type Dependence =
-  /** It is read only when the cluster is created. */
+  /** The value is read only when the cluster is created. */
   | 'bootstrap'
-  /** The stored data of the whole cluster has this format. */
+  /** The value determines the format of the whole cluster's stored data. */
   | 'format'
-  /** The files of one node are there, or were written with it. */
+  /** The value determines the location or the format of one node's files. */
   | 'files'
-  /** Titan's blob files hold values. */
+  /** Titan's blob files hold stored values that depend on the setting. */
   | 'blobs'
-  /** Other nodes know the node or its cluster by it. */
+  /** Other nodes identify the node or its cluster by the value. */
   | 'identity'
   /** All nodes must have the same value at the same time. */
   | 'peers';
 
-/** `source`: the function or the page of the manual that shows it. */
+/** How a value can be changed. `source` names the function or the page of the manual that is the evidence. */
 export type ChangeClass =
   | { readonly how: 'online' | 'restart'; readonly source: string }
   | { readonly how: 'procedure'; readonly procedure: Procedure; readonly source: string }
@@ -29,19 +29,22 @@ export type ChangeClass =
 /** The one direction in which a restart is enough for a value that otherwise needs a procedure, or cannot change. */
 export type Direction = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'replaced' | 'taken-out';
 
-/** What must be there before a server starts with the new value. */
+/** The files or names that must exist before a server starts with the new value. */
 export type Need = 'certificates' | 'common-names';
 
 export type SettingClass = ChangeClass & {
   readonly except?: Direction;
   readonly needs?: Need;
-  /** A restart applies it, but whether that does harm depends on what no file shows. Such a change gets no tick. */
+  /**
+   * True if a restart applies the change, but its safety depends on facts that no file shows. Such a change gets no
+   * tick.
+   */
   readonly isDoubtful?: true;
 };
 
 /**
- * Keys, apart by white space, with their class. `*` stands for one part of a key, and `**` for one or more. The first row that fits
- * counts. A row that says `restart` means `online` for a key that the program takes while it runs.
+ * A table of space-separated keys with their class. `*` matches one part of a key, and `**` one or more. The first
+ * matching row wins. `restart` becomes `online` for a key that the program can change while it runs.
  */
 export type Rows<Class = SettingClass> = readonly (readonly [keys: string, Class])[];
 
@@ -61,17 +64,20 @@ export function never(because: Dependence, source: string, except?: Direction): 
   return { how: 'never', because, source, ...(except && { except }) };
 }
 
-/** The certificates between the components. A node that starts with them cannot talk to one without. */
+/** Returns the class of the certificates between components. A node with TLS cannot talk to a node without it. */
 export function clusterTls(): SettingClass {
   return { ...procedure('tls', 'docs: enable-tls-between-components', 'replaced'), needs: 'certificates' };
 }
 
-/** The deployer gives it on the command line, so a value in the file has no effect and may go. */
+/**
+ * Returns the class of a key that the deployer passes as a flag. A value in the file has no effect, so it may be
+ * removed.
+ */
 export function deployed(because: Dependence): SettingClass {
   return never(because, 'TiUP: embed/templates/scripts', 'taken-out');
 }
 
-/** The class of the first row that has the key. */
+/** Returns the class of the first row that matches the key. */
 export function lookUp<Class>(rows: Rows<Class>, key: string): Class | undefined {
   return rows.find(([keys]) => cached(patterns, keys, patternOf).test(key))?.[1];
 }

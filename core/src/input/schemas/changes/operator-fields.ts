@@ -1,8 +1,11 @@
-/** How the fields of TiDB Operator's objects change, in v1 and v2. */
+/** Lists how each field of TiDB Operator's objects can be changed, in v1 and v2. */
 
 import { type ChangeClass, lookUp, never, procedure, type Rows, restart } from './change-class';
 
-/** The other kinds have steps of their own. With `manual` the operator takes the field as an order that we do not plan. */
+/**
+ * The class of an operator field. The extra kinds have their own steps. `manual` triggers an action that Regionwise
+ * does not plan.
+ */
 export type OperatorClass =
   | ChangeClass
   | { readonly how: 'replicas' | 'version' | 'volumes' | 'config' | 'manual'; readonly source: string };
@@ -11,7 +14,7 @@ const templates = 'TiDB Operator: pkg/manager/member of v1.6, pkg/reloadable of 
 const scripts = 'TiDB Operator: pkg/manager/member/startscript of v1.6, pkg/configs of v2.0';
 const api = 'TiDB Operator: the comments of its API types';
 
-/** The fields, and all that stands below them. */
+/** Returns patterns that match these fields and everything below them. */
 function trees(names: string): string {
   return names.replace(/\S+/g, '$& $&.**');
 }
@@ -60,7 +63,10 @@ const operatorRows = (): Rows<OperatorClass> => [
 
 let rows: Rows<OperatorClass> | undefined;
 
-/** By the path below a component, a group's `template.spec`, or `spec`. Undefined for a field that no row has. */
+/**
+ * Returns a field's class, or undefined if unknown. `path` is relative to a component, a group's `template.spec`, or
+ * `spec`.
+ */
 export function operatorClass(path: string): OperatorClass | undefined {
   rows ??= operatorRows();
   return lookUp(rows, path);

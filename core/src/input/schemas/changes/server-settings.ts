@@ -1,4 +1,4 @@
-/** How the settings of PD, TiDB, TiProxy and TiCDC change. A section that no row names has no class. */
+/** Lists how the settings of PD, TiDB, TiProxy and TiCDC can be changed. A section that no row names has no class. */
 
 import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
 
@@ -10,7 +10,7 @@ export const pdRows = (): Rows => [
   ['name client-urls peer-urls advertise-client-urls advertise-peer-urls', deployed('identity')],
   ['data-dir', deployed('files')],
   ['enable-local-tso', never('peers', 'PD: Config.EnableLocalTSO')],
-  // etcd takes no more writes once its database is larger.
+  // etcd accepts no more writes once its database exceeds the quota.
   ['quota-backend-bytes', doubtful(pdManual, 'raised')],
   ['security.cacert-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-cn', restart(betweenComponents, 'common-names')],
@@ -35,22 +35,22 @@ const tidbManual = 'docs: tidb-configuration-file';
 export const tidbRows = (): Rows => [
   ['new_collations_enabled_on_first_bootstrap security.secure-bootstrap', never('bootstrap', tidbManual)],
   ['initialize-sql-file', never('bootstrap', tidbManual, 'taken-out')],
-  // It is the prefix of every key, so another name shows other data.
+  // The keyspace is the prefix of every key, so another name selects other data.
   ['keyspace-name', never('format', 'TiDB: Config.KeyspaceName')],
-  // The owner of a schema change waits by its own lease for servers that go by theirs.
+  // The owner of a schema change waits for the other servers according to its own lease, so all leases must be equal.
   ['lease', never('peers', tidbManual)],
-  // It waits in the same way for the async commits of the other servers.
+  // The owner of a schema change also waits for the other servers' async commits according to its own values.
   [
     'tikv-client.async-commit.safe-window tikv-client.async-commit.allowed-clock-drift',
     doubtful('TiDB: delayForAsyncCommit'),
   ],
   // A stored row above the limit can no longer be updated.
   ['performance.txn-entry-size-limit', doubtful(tidbManual, 'raised')],
-  // Old tables may hold characters of four bytes by now.
+  // Old tables may already hold four-byte characters.
   ['treat-old-version-utf8-as-utf8mb4', doubtful(tidbManual, 'switched-on')],
-  // The Compute Nodes must be found in the way in which they announce themselves.
+  // TiDB must discover the Compute Nodes by the same mechanism that they register with.
   ['use-autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
-  // A proxy in front must start or stop sending the header at the same moment.
+  // A proxy in front of TiDB must start or stop sending the header at the same moment.
   ['proxy-protocol.networks proxy-protocol.fallbackable', doubtful(tidbManual)],
   ['store path advertise-address port status.status-port', deployed('identity')],
   ['security.cluster-ssl-*', clusterTls()],
@@ -80,7 +80,7 @@ export const tiproxyRows = (): Rows => [
   ['ha.virtual-ip', doubtful(tiproxyManual, 'first-set')],
   // Connections fail unless TiDB expects the header, or has a certificate.
   ['proxy.proxy-protocol *.require-backend-tls', doubtful(tiproxyManual)],
-  // Captured traffic is encrypted with it.
+  // Captured traffic is encrypted with this key.
   ['security.encryption-key-path', doubtful(tiproxyManual, 'first-set')],
   ['security.*.ca security.*.cert security.*.key', restart(tiproxyManual, 'certificates')],
   [
@@ -92,11 +92,11 @@ export const tiproxyRows = (): Rows => [
 
 const ticdcManual = 'docs: ticdc-server-config';
 
-/** TiUP has both as fields too. */
+/** Returns the rows of the two TiCDC settings that are also fields of a TiUP topology. */
 export const changefeedRows = (): Rows => [
-  // It must be the time zone of each changefeed's sink, or TIMESTAMP values arrive shifted.
+  // The time zone must match each changefeed's sink, or TIMESTAMP values arrive shifted.
   ['tz', doubtful(ticdcManual)],
-  // A changefeed that has been stopped for longer cannot resume.
+  // A changefeed that has been stopped for longer than this time cannot resume.
   ['gc-ttl', doubtful(ticdcManual, 'raised')],
 ];
 
@@ -108,7 +108,7 @@ export const ticdcRows = (): Rows => [
   ['addr advertise-addr', deployed('identity')],
   ['security.ca-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-cn', restart(betweenComponents, 'common-names')],
-  // Its directories hold only what it can fetch from TiKV again.
+  // TiCDC's directories hold only data that it can fetch from TiKV again.
   [
     '* log.* log.file.* sorter.* security.* kv-client.* encryption.* encryption.kms.*.* debug.*.*',
     restart(ticdcManual),

@@ -1,4 +1,4 @@
-/** The class of a setting, and of one change of its value. */
+/** Looks up the change class of a setting, and of one particular change of its value. */
 
 import { parseReadableSize } from '../../../base/units/bytes';
 import { type ConfigComponent, type ConfigKey, configKey } from '../config/catalogue';
@@ -6,7 +6,7 @@ import { type Direction, lookUp, type Rows, restart, type SettingClass } from '.
 import { pdRows, ticdcRows, tidbRows, tiproxyRows } from './server-settings';
 import { proxyRows, tiflashRows, tikvRows } from './storage-settings';
 
-/** Functions, so that nothing is built at the start. */
+/** The rows of each component. They are functions, so that no table is built at start-up. */
 export const settingRows: Readonly<Record<ConfigComponent, () => Rows>> = {
   pd: pdRows,
   tidb: tidbRows,
@@ -17,11 +17,14 @@ export const settingRows: Readonly<Record<ConfigComponent, () => Rows>> = {
   ticdc: ticdcRows,
 };
 
-/** How a key changes. An entry of a map, such as a label, has the class of the map. Undefined for a key that the catalogue lacks. */
+/**
+ * Returns a key's class, or undefined if the catalogue lacks the key. A map's entry, such as a label, has the map's
+ * class.
+ */
 export function settingClass(component: ConfigComponent, path: string): SettingClass | undefined {
   const key = configKey(component, path) ?? mapAbove(component, path);
   const found = key && lookUp(settingRows[component](), key.key);
-  // TiFlash's proxy has TiKV's keys, but takes only its own online.
+  // TiFlash's proxy inherits TiKV's keys, but can change only its own keys online.
   const isOnline = key?.online === true && key.component === component;
   return found?.how === 'restart' && isOnline ? { ...found, how: 'online' } : found;
 }
@@ -33,13 +36,16 @@ function mapAbove(component: ConfigComponent, path: string): ConfigKey | undefin
   return key?.type === 'object' ? key : undefined;
 }
 
-/** The texts of a value; undefined where the file leaves it to the default. The items of a list are apart by commas. */
+/**
+ * The text of a value before and after a change, or undefined if the file does not set it. List items are joined by
+ * commas.
+ */
 export interface Values {
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-/** How this change of a key goes in a cluster of that version. Undefined where the key, or a default that decides, is unknown. */
+/** Returns the class of one change of a key in a version. Returns undefined if the key or a decisive default is unknown. */
 export function classOfChange(
   component: ConfigComponent,
   path: string,
@@ -51,7 +57,10 @@ export function classOfChange(
   return found && classInDirection(found, written, usual);
 }
 
-/** The class that holds for these two values. Undefined where it is doubtful, or where an unknown `usual` value decides. */
+/**
+ * Returns the class for these two values. Returns undefined if it is doubtful, or depends on an unknown default
+ * (`usual`).
+ */
 export function classInDirection(
   found: SettingClass,
   written: Values,
@@ -71,7 +80,7 @@ function amountOf(text: string): number {
 function goes(direction: Direction, { before, after }: Values): boolean | undefined {
   const isKnown = before !== undefined && after !== undefined;
   switch (direction) {
-    // Where Titan has no default, a new store has it on, and a store without the key keeps what it had.
+    // If Titan has no fixed default, it is on for a new store, and an existing store keeps its current state.
     case 'switched-on':
       return before?.toLowerCase() === 'false' || after?.toLowerCase() !== 'false';
     case 'raised':

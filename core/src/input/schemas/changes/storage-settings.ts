@@ -1,4 +1,4 @@
-/** How the settings of TiKV, TiFlash and TiFlash's proxy change. A section that no row names has no class. */
+/** Lists how the settings of TiKV, TiFlash and TiFlash's proxy can be changed. A section that no row names has no class. */
 
 import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
 
@@ -12,7 +12,7 @@ export const tikvRows = (): Rows => [
   ['storage.max-key-size', never('format', 'TiKV: check_key_size', 'raised')],
   ['storage.data-dir', deployed('files')],
   ['raftstore.raftdb-path rocksdb.wal-dir raftdb.wal-dir raft-engine.dir', never('files', critical)],
-  // Only the directory that is named is searched for logs.
+  // Raft Engine searches only the configured directory for its logs.
   ['raft-engine.spill-dir', never('files', 'Raft Engine: DualPipesBuilder::scan', 'first-set')],
   ['*.titan.dirname', never('files', 'TiKV: TikvConfig::titan_data_exists')],
   ['*.titan.enabled', never('blobs', 'TiKV: optional_default_cfg_adjust_with, validate', 'switched-on')],
@@ -20,7 +20,7 @@ export const tikvRows = (): Rows => [
     'rocksdb.*.num-levels raftdb.*.num-levels',
     never('files', 'RocksDB: CheckConsistencyForNumLevels', 'raised'),
   ],
-  // The styles arrange the files differently, and FIFO deletes the oldest.
+  // The styles arrange the files differently, and FIFO deletes the oldest files.
   ['rocksdb.*.compaction-style raftdb.*.compaction-style', never('files', 'RocksDB wiki: Compaction')],
   ['raft-engine.enable', restart('TiKV: RaftDataStateMachine moves the logs at the start')],
   [
@@ -29,7 +29,7 @@ export const tikvRows = (): Rows => [
   ],
   ['security.ca-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-*', restart('docs: enable-tls-between-components', 'common-names')],
-  // Other credentials open the same key.
+  // New credentials still give access to the same master key.
   [
     `security.encryption.*.aws.* security.encryption.*.gcp.* security.encryption.*.azure.client-*`,
     restart('docs: encryption-at-rest'),
@@ -73,7 +73,7 @@ export const tiflashRows = (): Rows => [
   ],
   // That file names the proxy's directories and its keys for encryption.
   ['flash.proxy.config', doubtful(tiflashManual)],
-  // With it a Compute Node does not register in PD, where TiDB looks for it.
+  // With this setting, a Compute Node does not register in PD, where TiDB looks for it.
   ['flash.use_autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
   ['security.ca_path security.cert_path security.key_path', clusterTls()],
   ['security.cert_allowed_cn', restart('docs: enable-tls-between-components', 'common-names')],
@@ -85,7 +85,10 @@ export const tiflashRows = (): Rows => [
   ],
 ];
 
-/** The proxy is a TiKV, and keeps its Raft logs and its keys in the same way. */
+/**
+ * Returns the rows of TiFlash's proxy. The proxy is a TiKV, and stores its Raft logs and encryption keys in the same
+ * way.
+ */
 export const proxyRows = (): Rows => [
   ['engine-store.enable-unips', never('files', disaggregated)],
   ['server.addr server.advertise-addr server.engine-addr', never('identity', tiflashManual)],

@@ -1,4 +1,4 @@
-/** How the fields of a TiUP topology change. */
+/** Lists how the fields of a TiUP topology can be changed. */
 
 import { newestLts } from '../../../base/facts/versions';
 import { configKey } from '../config/catalogue';
@@ -7,7 +7,10 @@ import { type ChangeClass, lookUp, never, procedure, type Rows, restart } from '
 import { changefeedRows } from './server-settings';
 import { classInDirection, type Values } from './settings';
 
-/** `upgrade`: only `tiup cluster upgrade` fetches other programs. `redeploy`: the instance is scaled in and out. */
+/**
+ * A field's class. `upgrade` needs `tiup cluster upgrade` to fetch other binaries. `redeploy` needs a scale-in and a
+ * scale-out.
+ */
 export type FieldClass = ChangeClass | { readonly how: 'upgrade' | 'redeploy'; readonly source: string };
 
 const validation = 'TiUP: ValidateSpecDiff';
@@ -17,7 +20,7 @@ const editableRows = (): Rows<FieldClass> => [
   ['source', { how: 'upgrade', source: 'TiUP: Manager.Upgrade' }],
   ['pd_mode', never('peers', 'docs: pd-microservices')],
   ['commit_ts', never('bootstrap', 'docs: tiup-cluster-topology-reference')],
-  // An agent keeps no metrics, and does not read those that are there.
+  // In agent mode, Prometheus stores no metrics and does not read its existing data.
   ['enable_prom_agent_mode', never('files', 'Prometheus: agent mode')],
   [
     `additional_* anonymous_enable config config_file dashboard_dir data_dir default_theme domain external_alertmanagers
@@ -28,14 +31,17 @@ const editableRows = (): Rows<FieldClass> => [
   ],
 ];
 
-/** Whether a restart applies this change of a field, and it is still unknown whether it does harm. */
+/** Returns whether a restart applies this change of a field, but the change is not known to be safe. */
 export function isDoubtfulField(section: string, name: string, values: Values): boolean {
   const found = section === 'cdc_servers' ? lookUp(changefeedRows(), name) : undefined;
   const usual = found && configKey('ticdc', name)?.fallback(newestLts)?.toString();
   return found !== undefined && classInDirection(found, values, usual) === undefined;
 }
 
-/** `section`: `global`, `monitored` or a list such as `tikv_servers`. Undefined for an editable field that no row has. */
+/**
+ * Returns a field's class, or undefined for an editable field without a row. `section` is `global`, `tikv_servers`
+ * and so on.
+ */
 export function fieldClass(section: string, { name, mutability }: Field): FieldClass | undefined {
   if (section.startsWith('component_')) return { how: 'upgrade', source: 'TiUP: Manager.Upgrade' };
   if (name === 'enable_tls') return procedure('tls', 'TiUP: Manager.TLS');

@@ -1,4 +1,4 @@
-/** The classes in words, for the hover and for refusals. `{subject}` is the key. */
+/** Holds the explanations of the change classes, for hovers and refusals. `{subject}` is the key. */
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { Dependence, Direction, Procedure } from './change-class';

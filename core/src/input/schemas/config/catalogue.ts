@@ -1,4 +1,4 @@
-/** What is known of every configuration key of a component, by version. */
+/** Provides the catalogue: the type, default, bounds and history of every configuration key of each component. */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
@@ -21,7 +21,7 @@ import {
 
 export type { ConfigDefault, ConfigType, Presence };
 
-/** The programs whose files are known; TiFlash's learner takes TiKV's keys too. */
+/** The programs whose configuration is in the catalogue. TiFlash's learner also accepts TiKV's keys. */
 export const configComponents = [
   'pd',
   'tidb',
@@ -38,49 +38,49 @@ export interface ConfigKey {
   readonly component: ConfigComponent;
   readonly key: string;
   readonly type: ConfigType;
-  /** A change comes into force without a restart. */
+  /** True if a change takes effect without a restart. */
   readonly online: boolean;
-  /** PD keeps it in etcd and reads the file only when the cluster is founded. */
+  /** True if PD stores the value in etcd, and reads it from the file only when the cluster is created. */
   readonly persisted: boolean;
-  /** Undocumented, for developers. */
+  /** True if the key is undocumented and meant for developers. */
   readonly hidden: boolean;
-  /** Remembered on the disk: it cannot be changed freely. */
+  /** True if the value is recorded on disk, so that it cannot be changed freely. */
   readonly sticky: boolean;
-  /** All words that any version takes; `allowed` has those of one. */
+  /** The values that any version accepts. `allowedWords` returns those of one version. */
   readonly enum?: readonly string[];
-  /** A number, a size, a duration or a condition (`>0`, `10*cores`). */
+  /** The bounds. Each is a number, a size, a duration or a condition (`>0`, `10*cores`). */
   readonly min?: number | string;
   readonly max?: number | string;
-  /** The release from which on the bounds are checked; absent where they always were. */
+  /** The first release that checks the bounds. Undefined if all releases do. */
   readonly boundedSince?: string;
   readonly unit?: string;
   readonly since?: string;
   readonly removed?: string;
-  /** A key of the same component, or in words where to set it now. */
+  /** The replacement: a key of the same component, or a description of where to set the value now. */
   readonly replacedBy?: string;
-  /** What holds where nothing is set and the default depends on the machine. */
+  /** A description of the default, if the default depends on the machine. */
   readonly derived?: string;
   readonly meaning?: string;
   readonly presence: (version: string) => Presence;
-  /** The release that deprecated it for this version; nothing where it is not. */
+  /** Returns the release that deprecated the key for this version, or undefined if it is not deprecated. */
   readonly deprecated: (version: string) => string | undefined;
-  /** The release that a word came with; nothing where the key always took it. */
+  /** Returns the release that introduced an enum value, or undefined if the key always accepted it. */
   readonly wordSince: (word: string) => string | undefined;
   readonly fallback: (version: string) => ConfigDefault;
 }
 
-/** Everything known of a component's keys, in no particular order. Decoded at the first call. */
+/** Returns all keys of a component, in no particular order. They are decoded at the first call. */
 export function configKeys(component: ConfigComponent): ReadonlyMap<string, ConfigKey> {
   return cached(made, component, () => new Map([...lazyKeys(component)].map(([name, key]) => [name, key()])));
 }
 
-/** A key, also by another name that its program takes. Of a learner, TiKV's where it has none of its own. */
+/** Returns a key by its name or an alias. TiFlash's learner falls back to TiKV's keys. */
 export function configKey(component: ConfigComponent, key: string): ConfigKey | undefined {
   const found = lazyKeys(component).get(key)?.();
   return found === undefined && component === 'tiflash-learner' ? configKey('tikv', key) : found;
 }
 
-/** Every English meaning once, and every value that is written as text. */
+/** Returns the distinct English meanings and text values of the catalogue, for translation. */
 export function configSentences(): {
   readonly meanings: readonly string[];
   readonly values: readonly string[];
@@ -97,7 +97,7 @@ let table: PackedTable | undefined;
 const made = new Map<ConfigComponent, ReadonlyMap<string, ConfigKey>>();
 const indexed = new Map<ConfigComponent, ReadonlyMap<string, () => ConfigKey>>();
 
-/** By name and alias. A file sets few of the keys, so each is unpacked when it is first asked for. */
+/** Returns a lazy loader of each key, by name and alias. A file sets few keys, so each is unpacked on first use. */
 function lazyKeys(component: ConfigComponent): ReadonlyMap<string, () => ConfigKey> {
   return cached(indexed, component, () => {
     const keys = new Map<string, () => ConfigKey>();
@@ -142,7 +142,7 @@ function unpacked(component: ConfigComponent, path: string, row: PackedKey, rare
   };
 }
 
-/** What the version's own line says, else what follows from the first releases with and without the key. */
+/** Returns whether a version has a key. Data for its release line overrides the general first and last release. */
 function presenceAt(version: string, rare: PackedRare): Presence {
   const byRelease = presenceByRelease(version, rare.s, rare.r);
   const text = rare.l?.[lineOf(version)];
@@ -164,7 +164,7 @@ function deprecatedAt(version: string, { d: releases = [] }: PackedRare): string
   );
 }
 
-/** The words that a key takes in a version, where they are few. */
+/** Returns the values that an enum key accepts in a version, or undefined if the key is not an enum. */
 export function allowedWords(key: ConfigKey, version: string): readonly string[] | undefined {
   return key.enum?.filter((word) => atLeast(version, key.wordSince(word) ?? ''));
 }
@@ -184,7 +184,7 @@ function hasHistory(fallback: PackedKey[3]): fallback is { readonly h: readonly 
   return typeof fallback === 'object' && fallback !== null && 'h' in fallback;
 }
 
-/** `v8.5` of `v8.5.7`. */
+/** Returns the release line of a version, such as `v8.5` for `v8.5.7`. */
 function lineOf(version: string): string {
   const parsed = parseVersion(version);
   return parsed === undefined ? '' : `v${parsed.major}.${parsed.minor}`;

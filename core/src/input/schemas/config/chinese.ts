@@ -1,4 +1,4 @@
-/** What the catalogue of configuration keys says, in Chinese; decoded when the first reader of Chinese asks. */
+/** Translates the texts of the configuration catalogue into Chinese. The table is decoded on first use. */
 import { composed, type Template } from '../../../base/messages/message';
 import { configSentences } from './catalogue';
 import { chineseText } from './generated/config-chinese';

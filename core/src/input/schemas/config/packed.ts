@@ -1,4 +1,4 @@
-/** The table of configuration keys as it is stored: short, and read only when the first key is looked up. */
+/** Defines the compact format in which the configuration catalogue is stored. It is parsed at the first lookup. */
 import { atLeast } from '../../../base/facts/versions';
 
 export const configTypes = [
@@ -28,32 +28,35 @@ export type ConfigDefault =
 
 export const flags = { online: 1, persisted: 2, hidden: 4, sticky: 8 } as const;
 
-/** A default from a release on; with a third item only within that line of releases. */
+/** A release and the default from that release on. An optional third item restricts it to one release line. */
 export type PackedDefault = readonly (string | ConfigDefault)[];
 
 export interface PackedRare {
-  /** Other names of the last step of the key. */
+  /** The aliases of the key's last part. */
   readonly a?: readonly string[];
-  /** The release from which on the program minds `m` and `n`; absent where it always did. */
+  /** The first release that checks the bounds `m` (minimum) and `n` (maximum). Undefined if all releases do. */
   readonly b?: string;
-  /** Releases that deprecated it, as `broughtBy` reads them. */
+  /** The releases that deprecated the key, in the form that `broughtBy` takes. */
   readonly d?: string | readonly string[];
   readonly e?: readonly string[];
   readonly f?: string;
   readonly i?: string;
-  /** Line of releases (`v6.5`) to `all`, `from vX`, `removed after vX`, or null where the key is not in it. */
+  /**
+   * The key's presence by release line (`v6.5`): `all`, `from vX`, `removed after vX`, or null if the line lacks the
+   * key.
+   */
   readonly l?: Readonly<Record<string, string | null>>;
   readonly m?: number | string;
   readonly n?: number | string;
   readonly r?: string;
   readonly s?: string;
   readonly u?: string;
-  /** Words of `e` that came later than the key, each with its release. */
+  /** The values of the enum `e` that were added after the key, each with its release. */
   readonly v?: Readonly<Record<string, string>>;
   readonly w?: string;
 }
 
-/** Name in its section, index of its type, flags, default, and the index of what few keys have. */
+/** A key: its name in its section, the index of its type, its flags, its default, and its index in `PackedTable.rare`. */
 export type PackedKey = readonly [
   name: string,
   type: number,
@@ -64,22 +67,25 @@ export type PackedKey = readonly [
 
 export interface PackedTable {
   readonly rare: readonly PackedRare[];
-  /** Component to section (`rocksdb.defaultcf`, empty for the top) to keys. */
+  /** The keys by component and then by section, such as `rocksdb.defaultcf`. The top level is the empty section. */
   readonly keys: Readonly<Record<string, Readonly<Record<string, readonly PackedKey[]>>>>;
 }
 
-/** Every meaning once, in the order in which the table has them: the Chinese ones stand in the same order. */
+/** Returns the distinct meanings in the order of the table. The Chinese table uses the same order. */
 export function meaningsOf({ rare }: PackedTable): string[] {
   return [...new Set(rare.flatMap(({ w }) => (w === undefined ? [] : [w])))];
 }
 
-/** Defaults, bounds, units and successors that are written as text: some are words of English, most a formula or a key. */
+/**
+ * Returns the distinct defaults, bounds, units and replacements that are text. Most are formulas or keys, and some
+ * are English.
+ */
 export function valuesOf({ rare }: PackedTable): string[] {
   const written = rare.flatMap(({ f, i, m, n, u }) => [f, i, m, n, u]);
   return [...new Set(written.filter((value) => typeof value === 'string'))];
 }
 
-/** What the Chinese table holds: `meanings` in the order of `meaningsOf`, and the values that are words. */
+/** The Chinese table: `meanings` in the order of `meaningsOf`, and the translations of the values that are English. */
 export interface PackedChinese {
   readonly meanings: readonly string[];
   readonly values: Readonly<Record<string, string>>;
@@ -87,7 +93,10 @@ export interface PackedChinese {
 
 export type Presence = 'present' | 'not-yet' | 'removed';
 
-/** By the first release with a key and the first without it. `master` is later than all releases. */
+/**
+ * Returns a key's presence, given the first release with it and the first without it. `master` is later than all
+ * releases.
+ */
 export function presenceByRelease(
   version: string,
   since: string | undefined,

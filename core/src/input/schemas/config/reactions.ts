@@ -1,10 +1,11 @@
-/** What a program does with a key or a value that it cannot use. */
+/** Describes how each program reacts to an unknown key or an invalid value. */
 import { atLeast } from '../../../base/facts/versions';
 import type { ConfigComponent, ConfigKey } from './catalogue';
 
-/** A value outside of its bounds: a program that refuses it does not start. */
+/** The keys for which a value outside the bounds prevents the program from starting. */
 const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
-  // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs. Nothing calls that of `split`.
+  // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs.
+  // TiKV never calls the `validate` of `split`.
   tikv: /^(?:raftstore\.(?!max-entry-cache-warmup)|server\.(?!heavy-load|grpc-concurrency)|gc\.|pd\.|import\.memory-use-ratio|storage\.scheduler-worker|resource-metering\.|resolved-ts\.|causal-ts\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|(?:rocks|raft)db\.\w+\.(?:block-size|format-version)$)/,
   // pd: ScheduleConfig.Validate, PDServerConfig.Validate and pkg/encryption/config.go
   pd: /^(?:schedule\.(?!slow-store-)|pd-server\.flow-round-by-digit$|security\.encryption\.)/,
@@ -19,7 +20,7 @@ export function refusesRange(component: ConfigComponent, key: string, version = 
   return refused[component]?.test(key) ?? false;
 }
 
-/** What TiKV makes of these bounds depends on other settings or on the start, so `input/config/validation` judges them. */
+/** Matches TiKV's keys whose bounds depend on other settings or on start-up. `input/config/validation` checks them. */
 const validated =
   /^(?:readpool\.|coprocessor\.region-bucket|in-memory-engine\.|server\.grpc-concurrency$|rocksdb\.(?:max-background-|\w+\.num-levels$))/;
 
@@ -27,16 +28,16 @@ export function isRangeValidated(component: ConfigComponent, key: string): boole
   return component === 'tikv' && validated.test(key);
 }
 
-/** TiKV's signed integers. Many of RocksDB's are, so none of those counts as unsigned. */
+/** Matches TiKV's signed integers. Many of RocksDB's keys are signed, so all of them are treated as signed. */
 const signed =
   /^(?:rocksdb\.|raftdb\.|server\.(?:max-grpc-send-msg-len|grpc-concurrent-stream)$|storage\.block-cache\.num-shard-bits$|pd\.retry-max-count$)/;
 
-/** TiKV cannot read a negative number for the key. */
+/** Returns whether TiKV cannot decode a negative number for the key. */
 export function isUnsigned({ component, key, type }: ConfigKey): boolean {
   return component === 'tikv' && (type === 'size' || (type === 'int' && !signed.test(key)));
 }
 
-/** What judges a program's settings: `ConfigMap` is one. */
+/** The program, version and deployer that a configuration is checked against. `ConfigMap` has these fields. */
 interface Judged {
   readonly component: ConfigComponent;
   readonly version: string;
@@ -44,13 +45,13 @@ interface Judged {
 }
 
 /**
- * Whether the program refuses a key that it does not know. Since v5.0, TiKV does when TiUP lets it check its file; so did TiDB, whose check forgets
- * since v6.2 what it found (config.go, InitializeConfig). TiFlash refused an unknown setting of its default profile until v26.3, whoever
- * deploys it (Settings.cpp, set).
+ * Returns whether a program rejects an unknown key. TiKV does since v5.0, in the check that TiUP runs. TiDB did
+ * before v6.2, and its check now discards the result (config.go, InitializeConfig). Before v26.3, TiFlash rejected an
+ * unknown setting of its default profile with any deployer (Settings.cpp, set).
  */
 export function refusesUnknown({ component, version, deployer }: Judged, key: string): boolean {
   if (component === 'tiflash') return key.startsWith('profiles.default.') && !atLeast(version, 'v26.3.0');
-  // PD still looks for this key after it dropped it (config.go, migrateConfigurationFromFile).
+  // PD still checks for this key although it has removed the setting (config.go, migrateConfigurationFromFile).
   if (component === 'pd') return key === 'pd-server.trace-region-flow';
   if (deployer !== 'tiup') return false;
   // These two sections flatten other structs, and serde then does not report what it skips.
@@ -58,7 +59,7 @@ export function refusesUnknown({ component, version, deployer }: Judged, key: st
   return component === 'tidb' && !atLeast(version, 'v6.2.0');
 }
 
-/** Programs whose keys are all in the catalogue, so that a key that is not there is no key. */
+/** Returns whether the catalogue has all keys in this part of a configuration, so that a missing key does not exist. */
 export function isComplete(component: ConfigComponent, key: string): boolean {
   switch (component) {
     case 'tikv':
@@ -75,8 +76,8 @@ export function isComplete(component: ConfigComponent, key: string): boolean {
 }
 
 /**
- * The keys that TiUP's start scripts give as flags, which win over the file. Each has the field of the instance that the flag is
- * made of, or '' where TiUP makes it of the whole topology.
+ * The keys that TiUP's start scripts pass as flags, which override the file. Each maps to the instance's field that
+ * supplies the flag, or to '' if TiUP derives the flag from the whole topology.
  */
 const byFlags: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, string>>>>> = {
   pd: {

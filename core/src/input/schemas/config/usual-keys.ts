@@ -1,4 +1,4 @@
-/** The keys that people set, likeliest first, as the documentation's own topologies and tuning guides have them. */
+/** The most commonly set keys, most common first, based on the documentation's topologies and tuning guides. */
 import type { ConfigComponent } from './catalogue';
 
 export const usualKeys: Readonly<Record<ConfigComponent, readonly string[]>> = {

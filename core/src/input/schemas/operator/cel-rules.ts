@@ -1,14 +1,14 @@
 /**
- * The CEL rules of TiDB Operator's CRDs (v2; api/core/v1alpha1), each known by its expression to the generator of the
- * schema table, and by its name to `formats/operator/cel.ts`, which decides it.
+ * A CEL rule of TiDB Operator's CRDs (v2; api/core/v1alpha1). The schema generator identifies it by its expression,
+ * and `formats/operator/schema/cel.ts` implements it by its name.
  */
 import { type Template, tr } from '../../../base/messages/message';
 
 export interface CelRule {
   readonly expression: string;
-  /** What is appended to the path of the object. */
+  /** The suffix that is appended to the object's path in a finding. */
   readonly fieldPath?: string;
-  /** Which of its fields is at fault, below the object: the first that is there. Without one, the object is. */
+  /** The candidates for the faulty field. The first that exists is underlined, or else the object itself. */
   readonly at?: readonly string[];
   readonly template: Template;
 }

@@ -1,20 +1,23 @@
 /**
- * What TiDB Operator v1 keeps of a configuration that is a map: the fields of structs from the time of TiDB v4. Source:
+ * Lists the fields that TiDB Operator v1 keeps of a configuration that is a map. They date from TiDB v4. Source:
  * pingcap/tidb-operator release-1.6, pkg/apis/pingcap/v1alpha1/*_config_wraper.go, unmarshalJSON.
  */
 import type { ConfigComponent } from '../config/catalogue';
 import { configFieldsText } from './generated/config-fields';
 
-/** The fields of a table, or a value, below which anything may stand: 1, or the name that the server gets if that differs. */
+/**
+ * The fields of a table, or a leaf that accepts any value. A leaf is 1, or the server's name for the key if that
+ * differs.
+ */
 export type ConfigFields = 1 | string | { readonly [name: string]: ConfigFields };
 
-/** Nothing for components whose maps are taken as they are. */
+/** Returns the kept fields of a component, or undefined if its map is passed on unchanged. */
 export function configFieldsOf(component: ConfigComponent): ConfigFields | undefined {
   table ??= JSON.parse(configFieldsText) as Table; // Made by our own compiler.
   return table[component];
 }
 
-/** Whether a setting with this dotted key reaches the server under the same name. */
+/** Returns whether a setting with this dotted key reaches the server under the same name. */
 export function isKeptInMap(component: ConfigComponent, key: string): boolean {
   let fields = configFieldsOf(component) ?? 1;
   for (const name of key.split('.')) {

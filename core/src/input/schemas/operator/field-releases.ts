@@ -1,11 +1,11 @@
 /**
- * Fields of TiDB Operator v2 that its first releases do not have, by the difference of its CRDs between v2.0.1, v2.1.0-beta.6
- * and main. Of a group `template.spec` is left out of the paths, so that they are those of its instances.
+ * Lists the fields that the first releases of TiDB Operator v2 lack. Source: the differences between the CRDs of
+ * v2.0.1, v2.1.0-beta.6 and main. A group's paths omit `template.spec`, so they equal those of its instances.
  */
 interface FieldRelease {
-  /** The kinds, without `Group`. */
+  /** Matches the kinds, without the suffix `Group`. */
   readonly kinds: RegExp;
-  /** One that takes the empty path stands for the kind as a whole. */
+  /** Matches the paths of the fields. The empty path means the kind itself. */
   readonly fields: RegExp;
   readonly since: string;
 }
@@ -31,7 +31,7 @@ const fieldReleases: readonly FieldRelease[] = [
   { kinds: /^TiProxy$/, fields: /^offline$/, since: 'v2.2' },
 ];
 
-/** The release that a field of a kind came with, or for an empty path the kind; nothing where v2.0 has it. */
+/** Returns the release that introduced a field, or the kind if `path` is empty. Returns undefined if v2.0 has it. */
 export function fieldSince(kind: string, path: string): string | undefined {
   const ofInstance = kind.replace(/Group$/, '');
   return fieldReleases.find(({ kinds, fields }) => kinds.test(ofInstance) && fields.test(path))?.since;

@@ -1,12 +1,12 @@
-/** The groups of TiDB Operator v2 (core.pingcap.com/v1alpha1) that make a TiDB cluster: api/core/v1alpha1/*_types.go. */
+/** A kind of group of TiDB Operator v2 (core.pingcap.com/v1alpha1). Source: api/core/v1alpha1/*_types.go. */
 import type { Role } from '../../../base/facts/roles';
 
 export interface GroupKind {
   readonly kind: string;
   readonly role: Role;
-  /** In Pod names, which end in letters that nobody knows before: `<group>-<suffix>-<letters>`. */
+  /** The component's part of a Pod's name: `<group>-<suffix>-<random letters>`. */
   readonly suffix: string;
-  /** The port that its Pods serve on. */
+  /** The port that the group's Pods serve on. */
   readonly port: number;
 }
 

@@ -1,4 +1,4 @@
-/** The kinds of TiDB Operator by their API group. Source: pingcap/tidb-operator, manifests/crd of v1.0 to v1.6 and of v2. */
+/** Lists the kinds of TiDB Operator by API group. Source: pingcap/tidb-operator, manifests/crd of v1.0 to v1.6 and of v2. */
 import { kinds } from './generated/schemas';
 import { groupsApi } from './groups';
 

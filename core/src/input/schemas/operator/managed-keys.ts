@@ -1,12 +1,12 @@
 /**
- * Keys of the configuration that TiDB Operator v2 writes itself: pkg/configs/<component>/config.go, Validate. An instance whose
- * configuration sets one to anything but nothing fails with “field is managed by operator”.
+ * Lists the configuration keys that TiDB Operator v2 writes itself (pkg/configs/<component>/config.go, Validate). An
+ * instance that sets one to a non-empty value fails with “field is managed by operator”.
  */
 const certificates = ['security.ca-path', 'security.cert-path', 'security.key-path'];
 const etcdCertificates = ['security.cacert-path', 'security.cert-path', 'security.key-path'];
 const addresses = ['listen-addr', 'advertise-listen-addr', 'backend-endpoints'];
 
-/** By the kind of an instance. */
+/** The managed keys by the kind of the instance. */
 export const managedKeys: Readonly<Record<string, readonly string[]>> = {
   PD: [
     ...['name', 'data-dir', 'client-urls', 'peer-urls', 'advertise-client-urls', 'advertise-peer-urls'],
@@ -43,14 +43,14 @@ export const managedKeys: Readonly<Record<string, readonly string[]>> = {
   TiCDC: ['addr', 'advertise-addr', ...certificates],
 };
 
-/** Of TiFlash's `proxyConfig`. */
+/** The managed keys of TiFlash's `proxyConfig`. */
 export const managedProxyKeys: readonly string[] = ['server.status-addr', ...certificates];
 
-/** Folders of TiFlash that may be set to what TiDB Operator writes there, below its data. */
+/** TiFlash's folder keys, which may be set only to TiDB Operator's own value: this folder below the data path. */
 export const managedFolders: Readonly<Record<string, string>> = {
   'storage.main.dir': 'db',
   'storage.raft.dir': 'kvstore',
 };
 
-/** Where TiFlash's data is mounted if its mount names no path. */
+/** The default mount path of TiFlash's data. */
 export const tiflashDataPath = '/var/lib/tiflash';

@@ -1,7 +1,7 @@
-/** What the fields of TiDB Operator's kinds do, in our words. Source: the CRDs and API types of TiDB Operator 1.6 and 2. */
+/** Describes the fields of TiDB Operator's kinds for hovers. Source: the CRDs and API types of TiDB Operator 1.6 and 2. */
 import { type Template, tr } from '../../../base/messages/message';
 
-/** By the end of the path; `v1:` and `v2:` where the generations differ. */
+/** The descriptions, keyed by the end of the field's path. */
 const meanings: Readonly<Record<string, Template>> = {
   apiVersion: tr('`pingcap.com/v1alpha1` for TiDB Operator 1, `core.pingcap.com/v1alpha1` for 2.'),
   kind: tr('What the object is.'),
@@ -111,7 +111,7 @@ const meanings: Readonly<Record<string, Template>> = {
   mounts: tr('What the volume is for.'),
 };
 
-/** The longest end of the path that is known: `spec.version` before `version`. */
+/** Returns the description of the longest known end of a path, so that `spec.version` wins over `version`. */
 export function operatorMeaning(path: readonly string[]): Template | undefined {
   const steps = path.filter((step) => step !== '[]');
   for (let from = Math.max(0, steps.length - 2); from < steps.length; from++) {

@@ -1,13 +1,13 @@
-/** The API server's schema of a kind of TiDB Operator, read from the generated table row by row. */
+/** Reads the API server's schemas of TiDB Operator's kinds from the generated table, one row at a time. */
 import { cached } from '../../../base/collections/maps';
 import type { Json } from '../../../base/text/json/value';
 import type { CelRuleName } from './cel-rules';
 import { kinds, rows } from './generated/schemas';
 
-/** A structural schema. Without `fields`, `values` and `items` whatever stands below is not judged. */
+/** A structural schema. Without `fields`, `values` and `items`, nested content is not validated. */
 export interface Schema {
   readonly type?: 'string' | 'boolean' | 'integer' | 'number' | 'object' | 'array' | 'int-or-string';
-  /** Rows of the fields of an object, of all its values, of the items of a list. */
+  /** The table rows of the schemas of an object's fields, of all its values, and of a list's items. */
   readonly fields?: Readonly<Record<string, number>>;
   readonly values?: number;
   readonly items?: number;
@@ -25,10 +25,10 @@ export interface Schema {
   readonly maxProperties?: number;
   readonly pattern?: string;
   readonly nullable?: boolean;
-  /** The items are told apart by these fields, and none may come twice. */
+  /** The fields that identify a list's items. No two items may have the same values in them. */
   readonly listMapKeys?: readonly string[];
   readonly set?: boolean;
-  /** Fields that the schema does not name are kept. */
+  /** True if fields that the schema does not name are kept. */
   readonly anyFields?: boolean;
   readonly rules?: readonly CelRuleName[];
 }
@@ -36,17 +36,17 @@ export interface Schema {
 const read = new Map<number, Schema>();
 
 export function schemaRow(row: number): Schema {
-  // The table is ours, and its generator writes nothing else.
+  // The cast is safe, because our own generator writes the table.
   return cached(read, row, () => JSON.parse(rows[row] ?? '{}') as Schema);
 }
 
-/** The schema of a kind; nothing for kinds that do not describe a cluster. */
+/** Returns the schema of a kind, or undefined for kinds that do not describe a cluster. */
 export function schemaOf(apiVersion: string, kind: string): Schema | undefined {
   const row = kinds[`${apiVersion} ${kind}`];
   return row === undefined ? undefined : schemaRow(row);
 }
 
-/** Whether any version of TiDB Operator's groups has the kind. */
+/** Returns whether an API group of TiDB Operator has the kind. */
 export function isKindOf(group: string, kind: string): boolean {
   return kinds[`${group}/v1alpha1 ${kind}`] !== undefined;
 }

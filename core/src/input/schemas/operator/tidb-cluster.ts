@@ -1,6 +1,6 @@
 /**
- * The components of a TidbCluster (pingcap.com/v1alpha1), by TiDB Operator release-1.6 (edf76fd6). What each may hold is
- * in the schemas generated from its CRD.
+ * Lists the components of a TidbCluster (pingcap.com/v1alpha1) in TiDB Operator release-1.6 (edf76fd6). Their fields
+ * are in the schemas that are generated from the CRD.
  */
 import type { Role } from '../../../base/facts/roles';
 
@@ -8,9 +8,9 @@ import type { Role } from '../../../base/facts/roles';
 export interface OperatorComponent {
   readonly key: string;
   readonly role: Role;
-  /** In Pod names: `<cluster>-<suffix>-<ordinal>`. */
+  /** The component's part of a Pod's name: `<cluster>-<suffix>-<ordinal>`. */
   readonly suffix: string;
-  /** The port that its Pods serve on. */
+  /** The port that the component's Pods serve on. */
   readonly port: number;
 }
 

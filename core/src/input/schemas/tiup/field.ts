@@ -1,12 +1,12 @@
 import type { Role } from '../../../base/facts/roles';
 
-/** What TiUP's decoder takes for a field; how scalars convert is in `formats/tiup/decode.ts`. */
+/** The type that TiUP decodes a field into. `formats/tiup/decode.ts` converts the scalars. */
 export type FieldType =
   | 'string'
   | 'int'
-  /** An integer from 1 to 65535; 0 and null stand for the default. */
+  /** An integer from 1 to 65535. 0 and null mean the default. */
   | 'port'
-  /** Like `port`, and also -1: ng-monitoring off. */
+  /** Like `port`, but -1 is allowed too, and disables ng-monitoring. */
   | 'ng-port'
   | 'bool'
   | 'any'
@@ -22,24 +22,27 @@ export type FieldType =
 export type Mutability =
   | 'editable'
   | 'immutable'
-  /** The whole subtree is not compared. */
+  /** TiUP does not compare the subtree, so any change is allowed. */
   | 'free'
-  /** A comma list that may only grow at its end (TiFlash's `data_dir`). */
+  /** A comma-separated list that may only grow at its end, such as TiFlash's `data_dir`. */
   | 'expandable';
 
-/** Where an absent value comes from, when not from a constant. */
+/** How TiUP derives a missing value that has no constant default. */
 export type Derivation =
   | 'global-ssh-port'
-  /** `global.listen_host`, else `::` for a host with a colon, else `0.0.0.0`; made when configs are written. */
+  /**
+   * `global.listen_host`, or else `::` for a host with a colon, or else `0.0.0.0`. It is derived when configurations
+   * are written.
+   */
   | 'listen-host'
   /** `<global.deploy_dir>/<prefix>-<main port>`. */
   | 'deploy-dir'
-  /** `<global.data_dir>/<prefix>-<main port>` when that is absolute, else the relative one as it is. */
+  /** `<global.data_dir>/<prefix>-<main port>` if `global.data_dir` is absolute, or else `global.data_dir` unchanged. */
   | 'data-dir'
   | 'log-dir'
   /** `<prefix>-<host>-<main port>`. */
   | 'member-name'
-  /** 12020 for a cluster from v5.4.0, after validation; below it none. */
+  /** 12020 from cluster version v5.4.0 on, set after validation. Older clusters have no such port. */
   | 'ng-port';
 
 /** A field of a typed level of the topology. */
@@ -50,11 +53,11 @@ export interface Field {
   readonly required?: true;
   readonly fallback?: string | number | boolean;
   readonly derived?: Derivation;
-  /** The first TiUP version that knows it; absent: any version still in use. */
+  /** The first TiUP version that has the field. Undefined if every version still in use has it. */
   readonly since?: string;
-  /** Still accepted, with no effect or a better name. */
+  /** True if the field is still accepted, but has no effect or has a newer name. */
   readonly deprecated?: true;
-  /** Written by TiUP itself, not by hand. */
+  /** True if TiUP writes the field itself. */
   readonly managed?: true;
 }
 
@@ -63,18 +66,18 @@ export interface ServerSection {
   readonly name: string;
   /** The component as TiUP's commands name it. */
   readonly component: string;
-  /** Begins directory and member names: `tikv` in `tikv-20160`. */
+  /** The prefix of directory and member names, such as `tikv` in `tikv-20160`. */
   readonly prefix: string;
-  /** Begins member names where they differ from directories. */
+  /** The prefix of member names, if it differs from `prefix`. */
   readonly memberPrefix?: string;
   readonly role: Role;
-  /** Names the instance: `host:port`. */
+  /** The field of the port in the instance's name, `host:port`. */
   readonly mainPort: string;
-  /** The ports compared for conflicts, in TiUP's order. */
+  /** The fields of the ports that TiUP checks for conflicts, in TiUP's order. */
   readonly ports: readonly string[];
-  /** Its key under `server_configs`; absent where the component has none. */
+  /** The component's key under `server_configs`. Undefined if it has none. */
   readonly configKey?: string;
-  /** Whether the component can run with `global.enable_tls`. */
+  /** True if the component can run with `global.enable_tls`. */
   readonly tls: boolean;
   readonly fields: readonly Field[];
 }

@@ -1,4 +1,4 @@
-/** The levels of a topology that are maps: `global`, `monitored`, `server_configs` and their like. */
+/** Defines the sections of a topology that are maps, such as `global`, `monitored` and `server_configs`. */
 import type { Field, MapSection } from './field';
 import { editable, free, immutable } from './rows';
 
@@ -99,7 +99,7 @@ export const componentSources: MapSection = {
   fields: sourced.map((name) => editable(name, 'string', 'v1.14.0')),
 };
 
-/** `resource_control`: settings of the systemd unit; TiUP hands any text on. */
+/** The fields of `resource_control`, which are settings of the systemd unit. TiUP passes on any text. */
 export const resourceControl: readonly Field[] = [
   editable('memory_limit', 'string'),
   editable('cpu_quota', 'string'),
@@ -110,7 +110,7 @@ export const resourceControl: readonly Field[] = [
   editable('timeout_start_sec', 'string', 'v1.16.3'),
 ];
 
-/** `remote_config` of Prometheus. */
+/** The fields of Prometheus's `remote_config`. */
 export const remoteConfig: readonly Field[] = [
   free('remote_write', 'map-list', 'v1.4.0'),
   free('remote_read', 'map-list', 'v1.4.0'),

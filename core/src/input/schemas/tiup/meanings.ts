@@ -1,7 +1,7 @@
-/** What each field of a topology does, in our words. Source: as `topology.ts`. */
+/** Describes each field of a TiUP topology for hovers. The sources are listed in `topology.ts`. */
 import { type Template, tr } from '../../../base/messages/message';
 
-/** What means the same wherever it stands. */
+/** The fields that mean the same in every section. */
 const common: Readonly<Record<string, Template>> = {
   host: tr(
     'The address of the machine. It names the instance in configurations and commands, and TiUP connects to it by SSH unless `manage_host` says otherwise.',
@@ -42,7 +42,7 @@ const common: Readonly<Record<string, Template>> = {
   java_home: tr('Where Java is installed, for Spark.'),
 };
 
-/** What one component alone has. */
+/** The fields that only one component has. */
 const special: Readonly<Record<string, Template>> = {
   tcp_port: tr('Names the instance and its directories; not listened on from TiFlash v7.1.0.'),
   http_port: tr('Out of use from TiFlash v7.1.0, but still compared for conflicts.'),
@@ -88,7 +88,7 @@ const special: Readonly<Record<string, Template>> = {
   config_file: tr('A configuration on the control machine, as an absolute path.'),
 };
 
-/** Of `global` and `monitored`, where a field means something else than at an instance. */
+/** The fields of `global` and `monitored` that an instance lacks, or that mean something else there. */
 const ofTheWhole: Readonly<Record<string, Template>> = {
   user: tr('The user that runs all components.'),
   group: tr('The group of the user; by default one of the same name.'),
@@ -107,7 +107,7 @@ const ofTheWhole: Readonly<Record<string, Template>> = {
   blackbox_exporter_version: tr('The version of blackbox_exporter.'),
 };
 
-/** Of `resource_control`: settings of the systemd unit. */
+/** The fields of `resource_control`, which are settings of the systemd unit. */
 const ofResources: Readonly<Record<string, Template>> = {
   memory_limit: tr(
     'The most memory of the process (systemd’s MemoryLimit), such as `32G`; beyond it the process is killed.',
@@ -124,7 +124,7 @@ const ofResources: Readonly<Record<string, Template>> = {
   timeout_start_sec: tr('How long systemd waits for it to start.'),
 };
 
-/** What a field of a section of the topology does; nothing for keys that are names themselves. */
+/** Returns the description of a field in a section, or undefined if there is none. */
 export function meaningOf(section: string, field: string): Template | undefined {
   if (section === 'resource-control')
     return Object.hasOwn(ofResources, field) ? ofResources[field] : undefined;

@@ -1,4 +1,4 @@
-/** The sections of what watches the cluster: Prometheus, Grafana, Alertmanager. */
+/** Defines the monitoring sections of a topology: Prometheus, Grafana and Alertmanager. */
 import type { ServerSection } from './field';
 import { address, deployDataAndLog, derived, editable, free, immutable, marks, platform, port } from './rows';
 
@@ -89,7 +89,7 @@ export const alertmanagerServers: ServerSection = {
   ],
 };
 
-/** What an entry of `external_alertmanagers` may hold; TiUP checks neither port. */
+/** The fields of an entry of `external_alertmanagers`. TiUP does not validate the port. */
 export const externalAlertmanager = {
   name: 'external_alertmanagers',
   fields: [

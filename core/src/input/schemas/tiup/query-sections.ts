@@ -1,4 +1,4 @@
-/** The sections of what takes queries and carries changes out: TiDB, TiProxy, TiCDC, Binlog, TiSpark. */
+/** Defines the sections of the components that serve queries or export changes: TiDB, TiProxy, TiCDC, Binlog and TiSpark. */
 import type { ServerSection } from './field';
 import {
   address,
@@ -82,7 +82,7 @@ export const tidbDashboardServers: ServerSection = {
   ],
 };
 
-/** TiDB Binlog: replication deprecated from v7.5, removed in v8.4. */
+/** Returns a section of TiDB Binlog. Its replication is deprecated since v7.5, and was removed in v8.4. */
 function binlog(component: 'pump' | 'drainer', mainPort: number): ServerSection {
   const drainerOnly =
     component === 'drainer' ? [editable('commit_ts', 'int', undefined, { deprecated: true })] : [];

@@ -1,4 +1,4 @@
-/** Rows that many sections share, so that each section's table shows what is its own. */
+/** Builds the field definitions that many sections share, so that each section's table lists only its own fields. */
 import type { Derivation, Field, FieldType, Mutability } from './field';
 
 type Extra = Partial<Omit<Field, 'name' | 'type' | 'mutability'>>;
@@ -13,19 +13,19 @@ function row(
   return { name, type, mutability, ...(since === undefined ? {} : { since }), ...extra };
 }
 
-/** A field that `edit-config` may change. */
+/** Returns a field that `edit-config` may change. */
 export const editable = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
   row(name, type, 'editable', since, extra);
 
-/** A field that is fixed once the instance is deployed. */
+/** Returns a field that is fixed once the instance is deployed. */
 export const immutable = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
   row(name, type, 'immutable', since, extra);
 
-/** A subtree that TiUP hands on without looking into it. */
+/** Returns a field whose subtree TiUP passes on without checking it. */
 export const free = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
   row(name, type, 'free', since, extra);
 
-/** A list that may only grow at its end. */
+/** Returns a field whose list may only grow at its end. */
 export const expandable = (name: string, type: FieldType, extra?: Extra): Field =>
   row(name, type, 'expandable', undefined, extra);
 
@@ -38,7 +38,7 @@ export const derived = (name: string, derivation: Derivation, since?: string): F
 export const managed = (name: string, since?: string): Field =>
   immutable(name, 'bool', since, { managed: true });
 
-/** `host`, `manage_host` and `ssh_port`: how TiUP reaches the machine. */
+/** Returns `host`, `manage_host` and `ssh_port`, the fields with which TiUP connects to the machine. */
 export function address(since?: string, manageHostSince = since ?? 'v1.12.0'): Field[] {
   return [
     immutable('host', 'string', since, { required: true }),
@@ -47,12 +47,12 @@ export function address(since?: string, manageHostSince = since ?? 'v1.12.0'): F
   ];
 }
 
-/** Marks that the first components have and the later ones have not. */
+/** Returns the flags `patched` and `ignore_exporter`, which only the older components have. */
 export function marks(patchedSince = 'v1.4.0', ignoreExporterSince = 'v1.6.0'): Field[] {
   return [managed('patched', patchedSince), immutable('ignore_exporter', 'bool', ignoreExporterSince)];
 }
 
-/** `arch` and `os`: asked over SSH when empty, never inherited from `global`. */
+/** Returns `arch` and `os`. If they are empty, TiUP detects them over SSH and does not inherit them from `global`. */
 export function platform(since?: string): Field[] {
   return [immutable('arch', 'string', since), immutable('os', 'string', since)];
 }

@@ -1,4 +1,4 @@
-/** What each section of a topology holds, in our words. Source: as `topology.ts`. */
+/** The description of each section of a TiUP topology, for hovers. The sources are listed in `topology.ts`. */
 import { type Template, tr, trAs } from '../../../base/messages/message';
 
 const meanings: Readonly<Record<string, Template>> = {

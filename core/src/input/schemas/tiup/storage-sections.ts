@@ -1,4 +1,4 @@
-/** The sections of what stores data and places it: PD and its services, TiKV, TiFlash. */
+/** Defines the sections of the components that store and place data: PD and its services, TiKV and TiFlash. */
 import type { ServerSection } from './field';
 import {
   address,
@@ -118,7 +118,7 @@ interface PdService {
   readonly memberPrefix?: string;
 }
 
-/** The services that PD hands work to: one shape, port 3379 for all of them. */
+/** Returns the section of a PD microservice. All have the same fields, and the default port 3379. */
 function pdService({ component, key, role, since, nameSince, memberPrefix }: PdService): ServerSection {
   return {
     name: `${key}_servers`,

@@ -1,5 +1,5 @@
 /**
- * What a TiUP topology may hold, as TiUP 1.16.5 decodes it (pkg/cluster/spec, strict mode). Source:
+ * Defines the schema of a TiUP topology, as TiUP 1.16.5 decodes it (pkg/cluster/spec, strict mode). Source:
  * github.com/pingcap/tiup at 842f05cc (2026-06-11), docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference.
  */
 import type { Role } from '../../../base/facts/roles';
@@ -32,7 +32,7 @@ import {
 } from './query-sections';
 import { pdServers, pdServices, tiflashServers, tikvServers } from './storage-sections';
 
-/** In the order in which TiUP walks them, which decides which of several faults it names first. */
+/** The server sections in TiUP's order, which decides which of several faults TiUP reports first. */
 export const serverSections: readonly ServerSection[] = [
   tidbServers,
   tikvServers,
@@ -65,13 +65,13 @@ export const mapSections: readonly MapSection[] = [
   serverConfigs,
 ];
 
-/** What `meta.yaml` wraps around a topology; TiUP tolerates other keys there. */
+/** The top-level keys of `meta.yaml`. TiUP tolerates other keys there. */
 export const metaKeys = ['user', 'tidb_version', 'last_ops_ver', 'topology'] as const;
 
-/** Fields that earlier versions took; strict decoding refuses them now. */
+/** The fields that TiUP no longer accepts, each with the version that removed it. */
 export const removedFields: ReadonlyMap<string, string> = new Map([['imported', 'v1.16.5']]);
 
-/** Words that users of other tools write for a field. */
+/** The names that users of other tools write for a field, each with TiUP's name. */
 export const synonyms: ReadonlyMap<string, string> = new Map([
   ['ip', 'host'],
   ['addr', 'host'],
@@ -79,7 +79,7 @@ export const synonyms: ReadonlyMap<string, string> = new Map([
   ['hostname', 'host'],
 ]);
 
-/** Fields of versions after 1.16.5. */
+/** The fields that TiUP added after 1.16.5. */
 export const newerFields: readonly { section: string; field: string; since: string }[] = [
   { section: 'monitoring_servers', field: 'external_labels', since: 'v1.17.0' },
 ];
@@ -93,7 +93,7 @@ export const objectFields: Readonly<
   'external-alertmanagers': externalAlertmanager.fields,
 };
 
-/** Ports that some component or exporter has where nothing is said. */
+/** The default ports of all components and exporters. */
 export const defaultPorts: ReadonlySet<number> = new Set(
   [...serverSections, monitored]
     .flatMap(({ fields }) => fields)
