@@ -1,4 +1,4 @@
-/** The version of a cluster, in the order of precedence that the whole tool keeps. */
+/** Determines the version of a cluster, with one order of precedence for all formats. */
 
 import { newestLts } from '../../base/facts/versions';
 import type { MapNode, ParsedFile } from '../../base/text/tree/node';
@@ -6,7 +6,7 @@ import { scalarAt } from '../../base/text/tree/walk';
 import type { Sourced } from '../cluster/source';
 import { fromFile } from '../cluster/source';
 
-/** `# regionwise: version=v8.5.0`, else what the file's own format says, else the newest LTS we know. */
+/** Returns the version in `# regionwise: version=v8.5.0`, or else the version that the file states, or else `newestLts`. */
 export function versionOf(parsed: ParsedFile, stated: Sourced<string> | undefined): Sourced<string> {
   const directive = parsed.directives.find(({ name }) => name === 'version');
   if (directive !== undefined) return { value: directive.value, origin: 'directive', at: directive };

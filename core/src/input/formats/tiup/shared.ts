@@ -1,4 +1,4 @@
-/** What instances inherit from `global` and `server_configs`. */
+/** Reads the values that instances inherit from `global` and `server_configs`. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { mapAt } from '../../../base/text/tree/walk';
@@ -11,11 +11,11 @@ export interface Shared {
   readonly serverConfigs: MapNode | undefined;
   /** Labels that `server_configs` gives to every instance of a role. */
   readonly labels: ReadonlyMap<Role, readonly Label[]>;
-  /** The same where the component does not read them: `server.labels` under `server_configs.tiflash`. */
+  /** Labels in a place that the component does not read: `server.labels` under `server_configs.tiflash`. */
   readonly misplacedLabels: ReadonlyMap<Role, readonly Label[]>;
 }
 
-/** Where a component reads its labels from: TiKV in `server.labels`, TiDB and TiProxy in `labels`. */
+/** The key from which each component reads its labels. */
 export const labelPath: Partial<Record<Role, string>> = {
   tikv: 'server.labels',
   tiflash: 'server.labels',
@@ -24,7 +24,7 @@ export const labelPath: Partial<Record<Role, string>> = {
   pd: 'labels',
 };
 
-/** By the maps that they were read from: as long as those stay, so do the instances that inherit from them. */
+/** A cache by the source maps. While they are unchanged, the instances that inherit from them can be reused. */
 const known = new WeakMap<MapNode, Shared>();
 
 export function readShared(topology: MapNode | undefined): Shared {

@@ -1,10 +1,13 @@
-/** Labels as old inventories and flags have them: `zone=z1,host=h1`, also as a list. No server takes them, yet what is meant is plain. */
+/**
+ * Reads labels in the text form of old inventories and flags, `zone=z1,host=h1`, or in a list of such texts. No
+ * server accepts this form, but its meaning is clear.
+ */
 
 import type { Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, resolve } from '../../../base/text/tree/walk';
 import type { WrittenLabel } from '../../cluster/label';
 
-/** Nothing where this is no such text, or has anything else in it. */
+/** Returns the labels in a text or a list of texts, or undefined if any part is not a label. */
 export function textLabels(node: YamlNode | undefined): readonly WrittenLabel[] | undefined {
   const found = resolve(node);
   const items = found?.kind === 'sequence' ? found.items : [found];
@@ -18,7 +21,7 @@ export function textLabels(node: YamlNode | undefined): readonly WrittenLabel[] 
 
 function pairsOf(scalar: ScalarNode): readonly (WrittenLabel | undefined)[] {
   const { block, from, to, text } = scalar;
-  // Quotes shift the text; escapes hide it, and then the whole scalar is the place.
+  // Find the text within its quotes. If escapes prevent that, the whole scalar is the place.
   const start = block.text.slice(from, to).indexOf(text);
   let behind = 0;
   return text.split(',').map((written) => {

@@ -1,4 +1,4 @@
-/** TiFlash's `storage` lists, which take the place of `data_dir`. Only the dotted spelling is seen by TiUP. */
+/** Reads TiFlash's `storage` lists, which replace `data_dir`. TiUP recognizes only their dotted spelling. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { stringList } from '../../../base/text/json/value';
@@ -13,12 +13,12 @@ export interface StorageFault {
   readonly list: string;
   readonly dir: string;
   readonly at: Place;
-  /** Where the same directory stands already. */
+  /** The first occurrence of a repeated directory. */
   readonly first?: Place;
 }
 
 export interface TiFlashDirs {
-  /** The comma list that replaces `data_dir`; absent where no list is given. */
+  /** The comma-separated directories that replace `data_dir`. Undefined without `storage.main.dir`. */
   readonly dirs?: string;
   readonly faults: readonly StorageFault[];
 }
@@ -28,7 +28,10 @@ interface StorageDir {
   readonly at: Place;
 }
 
-/** Reads the lists of one instance: the first of `latest`, else of `main`, leads, the others follow sorted. */
+/**
+ * Reads the lists of one instance. The first directory of `latest`, or else of `main`, comes first, and the rest are
+ * sorted.
+ */
 export const tiflashDataDir = remembered((instance: MapNode): TiFlashDirs => {
   const config = mapAt(instance, 'config');
   const lists = storageLists.map((list) => ({ list, dirs: listOf(config, list) }));

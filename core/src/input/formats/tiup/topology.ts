@@ -1,4 +1,4 @@
-/** A TiUP topology as a cluster of the model. */
+/** Converts a TiUP topology to a `Cluster`. */
 
 import { concat } from '../../../base/collections/concat';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
@@ -13,7 +13,7 @@ import { readInstance } from './instance';
 import { type SectionItems, serverItems } from './items';
 import { readShared, type Shared } from './shared';
 
-/** Reads a detected topology. What cannot be read is left out; what stands beside it is kept. */
+/** Reads a detected topology. Unreadable parts are skipped, and the rest is kept. */
 export function readTopology(parsed: ParsedFile, detected: Detected, place: Place): Cluster {
   const { topology, kind, meta, fragment, isIncomplete } = detected;
   const shared = readShared(topology);
@@ -46,7 +46,10 @@ function toSection({ section, pair }: SectionItems): Section {
   return { role: section.role, name: section.name, key: pair.key, place: pair };
 }
 
-/** An instance's own settings outrank `server_configs`; the first PD of the file bootstraps the cluster. */
+/**
+ * Returns PD's configurations in order of precedence. The instances' own come first, as the first PD bootstraps the
+ * cluster.
+ */
 function pdConfigs(shared: Shared, instances: readonly Instance[]): (MapNode | undefined)[] {
   const own = instances
     .filter((instance) => instance.role === 'pd')
@@ -55,8 +58,8 @@ function pdConfigs(shared: Shared, instances: readonly Instance[]): (MapNode | u
 }
 
 /**
- * TiUP keeps the name outside the topology: beside `meta.yaml` it is the folder, else the file's own, unless that
- * says no more than what it is.
+ * Returns a cluster's name, which a topology does not contain: the file's name, or the folder's if the file's is
+ * generic.
  */
 function nameOf(path: string, kind: Cluster['kind']): string {
   const parts = path.split('/');

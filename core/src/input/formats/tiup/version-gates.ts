@@ -1,7 +1,10 @@
-/** What depends on a version, as TiUP decides it. `nightly` has everything. */
+/** Decides which features a version supports, as TiUP does. `nightly` supports all of them. */
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 
-/** Says whether a version is the release `wanted` or a later one. A pre-release comes before its release, and `latest` before all. */
+/**
+ * Returns whether a version is the release `wanted` or later. A pre-release is older than its release. False for
+ * `latest`.
+ */
 function from(version: string, wanted: string): boolean {
   if (version === 'nightly' || version.includes('-nightly')) return true;
   const parsed = parseVersion(version);
@@ -13,7 +16,7 @@ export function tiflashSupportsTls(version: string): boolean {
   return from(version, 'v4.0.5');
 }
 
-/** Before it TiCDC takes neither a configuration file nor a data directory. */
+/** Returns whether TiCDC accepts a configuration file and a data directory in this version. */
 export function supportsCdcConfig(version: string): boolean {
   return from(version, 'v4.0.13') && version !== 'v5.0.0-rc';
 }

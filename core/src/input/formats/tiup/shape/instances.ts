@@ -1,4 +1,4 @@
-/** A server section: a list of maps, each with a host. */
+/** Checks that a server section is a list of maps, each with a host. */
 
 import { concat } from '../../../../base/collections/concat';
 import type { Finding, Fix } from '../../../../base/findings/finding';
@@ -18,10 +18,10 @@ interface Checked {
   readonly findings: readonly Finding[];
 }
 
-/** Kept as long as the item's node lives: a keystroke changes one item of a thousand. */
+/** A cache of findings by item. A keystroke changes only one item, so the others are reused. */
 const checkedItems = new WeakMap<MapNode, Checked>();
 
-/** `strict`: unknown keys are errors, as everywhere but in `meta.yaml`. */
+/** Returns the findings for a section. `strict` makes unknown keys errors, and is false only for `meta.yaml`. */
 export function checkInstances(pair: Pair, section: ServerSection, strict: boolean): Finding[] {
   const value = resolve(pair.value);
   if (value === undefined || (value.kind === 'scalar' && isNull(value))) return [];
@@ -60,7 +60,7 @@ function checkItem(item: MapNode, section: ServerSection, strict: boolean): read
   return findings;
 }
 
-/** `- 10.0.0.1` was meant as `- host: 10.0.0.1`. */
+/** Returns a fix that changes `- 10.0.0.1` to `- host: 10.0.0.1`. */
 function asHost(node: ScalarNode): Fix[] {
   if (!/^[A-Za-z0-9][A-Za-z0-9.:_-]*$/.test(node.text)) return [];
   const at = { block: node.block, from: node.from, to: node.from };

@@ -1,4 +1,4 @@
-/** What is said of a topology that TiUP would not decode: what is wrong, what is expected, the way out. */
+/** Holds the messages for a topology that TiUP cannot decode. Each names the fault, the expected form and the remedy. */
 import { type Template, tr } from '../../../../base/messages/message';
 
 type Sentences = Readonly<Record<string, Template>>;
@@ -82,7 +82,7 @@ export const fixes = {
   asHost: tr('Write it as the host'),
 } as const satisfies Sentences;
 
-/** What stands there instead, in the reader's words. */
+/** Phrases for the value that was found instead of the expected type. */
 export const found = {
   list: tr('a list'),
   map: tr('a map'),

@@ -1,4 +1,4 @@
-/** A topology as TiUP's strict decoder sees it: every typed level, and what it drops in silence. */
+/** Checks a topology as TiUP's strict decoder does, and reports the parts that TiUP silently ignores. */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { newFinding } from '../../../../base/findings/finding';
@@ -27,10 +27,10 @@ const sectionNames = [...maps.keys(), ...serverSections.map((section) => section
 const globalFields = new Set(global.fields.map((field) => field.name));
 const configKeys = new Set(serverConfigs.fields.map((field) => field.name));
 
-/** TiUP deletes these from a scale-out file before it decodes the rest. */
+/** The sections that TiUP deletes from a scale-out file before it decodes the rest. */
 const droppedInScaleOut = new Set(['global', 'monitored', 'server_configs']);
 
-/** All that is wrong with the shape of a detected topology. */
+/** Returns all findings about the structure of a detected topology. */
 export function checkTopology(parsed: ParsedFile, document: YamlDocument, detected: Detected): Finding[] {
   const { topology, kind } = detected;
   const strict = kind !== 'tiup-meta';
@@ -74,7 +74,10 @@ function dropped(pair: Pair, topology: MapNode): Finding {
   return newFinding('tiup/ignored-in-scale-out', 'information', pair.key, ignoredInScaleOut, details);
 }
 
-/** TiProxy and TiCDC are versioned apart; what is released as one is meant by accident. */
+/**
+ * The components that are released together, so a separate version is likely a mistake. TiProxy and TiCDC have their
+ * own.
+ */
 const releasedAsOne = new Set(['pd', 'tikv', 'tidb', 'tiflash']);
 
 function versions(pair: Pair): Finding[] {
@@ -87,7 +90,7 @@ function versions(pair: Pair): Finding[] {
     );
 }
 
-/** Documents below the one that TiUP reads; an empty one at the end hides nothing. */
+/** Reports a further document after the first, which TiUP ignores. An empty document is not reported. */
 function furtherDocuments(parsed: ParsedFile, first: YamlDocument): Finding[] {
   const next = parsed.documents.slice(parsed.documents.indexOf(first) + 1).find(({ root }) => {
     const node = resolve(root);

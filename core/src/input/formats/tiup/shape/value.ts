@@ -1,4 +1,4 @@
-/** Whether the value of a field is of the type that TiUP decodes it into. */
+/** Checks that a field's value has the type that TiUP decodes it into. */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { newFinding, replacement } from '../../../../base/findings/finding';
@@ -12,7 +12,7 @@ import { fixes, found as foundWords, portRange, truncated, wrongType } from './m
 
 export type Resolved = Exclude<YamlNode, { kind: 'alias' }>;
 
-/** Returns an error: TiUP refuses the file. */
+/** Returns an error for a fault that makes TiUP reject the file. */
 export function problem(
   code: string,
   at: Place,
@@ -23,7 +23,7 @@ export function problem(
   return newFinding(code, 'error', at, template, { args, fixes });
 }
 
-/** What a value is, to be said in place of what was expected. */
+/** Describes a value of the wrong type for a message. */
 export function describe(node: Resolved | undefined): Message {
   if (node === undefined) return message(foundWords.empty);
   if (node.kind === 'sequence') return message(foundWords.list);
@@ -33,10 +33,10 @@ export function describe(node: Resolved | undefined): Message {
   return message(node.style === 'plain' ? foundWords.text : foundWords.quoted, { text });
 }
 
-/** Types with fields of their own are `fields.ts`'s. */
+/** The field types without nested fields. `fields.ts` checks the other types. */
 type PlainType = Exclude<FieldType, 'resource-control' | 'remote-config' | 'external-alertmanagers'>;
 
-/** Findings about the value of `pair`. */
+/** Returns the findings about the value of `pair`. */
 export function checkValue(pair: Pair, value: Resolved, type: PlainType): Finding[] {
   switch (type) {
     case 'string':
@@ -59,7 +59,7 @@ export function checkValue(pair: Pair, value: Resolved, type: PlainType): Findin
   }
 }
 
-/** `pair` holds something else than `template` says. */
+/** Returns the error that `pair` has a value of the wrong type. `template` names the expected type. */
 export function wrong(
   pair: Pair,
   value: Resolved | undefined,
@@ -89,7 +89,7 @@ function checkNumber(pair: Pair, value: Resolved, type: PlainType): Finding[] {
   return findings;
 }
 
-/** Zero stands for the default; ng-monitoring is off at -1. */
+/** Returns whether a number is a valid port. 0 means the default, and -1, allowed by `orOff`, disables ng-monitoring. */
 function isPort(value: number, orOff: boolean): boolean {
   return value === 0 || (value >= 1 && value <= 65535) || (orOff && value === -1);
 }
@@ -100,7 +100,7 @@ function checkBool(pair: Pair, value: Resolved): Finding[] {
   return [{ ...wrong(pair, value, wrongType.boolean), fixes: list }];
 }
 
-/** The fix for a quoted value that would be right without its quotes. */
+/** Returns a fix that removes the quotes, if the value is valid without them. */
 function unquoted(value: ScalarNode, decode: (node: ScalarNode) => unknown): Fix[] {
   const quoted = value.style === 'single' || value.style === 'double';
   const text = value.text.trim();
