@@ -3,17 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseQuantity } from '#core/base/units/parse-quantity';
 import { planKeys } from '#core/input/formats/plan/keys';
-import { planPage, withKeys } from './plan-page';
+import { generatedPages } from './pages';
 import { schemas } from './schemas';
 
-describe('the page of the plan', () => {
-  it('has the keys that `npm run schemas` writes', () => {
-    const page = readFileSync(planPage, 'utf8');
-    assert.equal(page, withKeys(page));
-    assert.match(page, /`tables\[\]\.rows`/);
-  });
+describe('the generated pages', () => {
+  for (const [path, text] of generatedPages()) {
+    it(`${path} is what \`npm run schemas\` writes`, () => assert.equal(readFileSync(path, 'utf8'), text));
+  }
 
-  it('has an example of every value', () => {
+  it('have an example of every value of a plan', () => {
     const bare = planKeys.filter(
       ({ type, example }) => type.kind !== 'map' && type.kind !== 'list' && example === undefined,
     );

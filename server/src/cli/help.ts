@@ -68,7 +68,7 @@ function exitCodes({ clean, findings }: Command['exits'], style: Style, language
   return [style.strong(translate(words.codes, language)), ...columns(rows)];
 }
 
-function spell({ name, short, placeholder }: Flag): string {
+export function spell({ name, short, placeholder }: Flag): string {
   const long = `--${name}${placeholder === undefined ? '' : ` ${placeholder}`}`;
   return short === undefined ? long : `-${short}, ${long}`;
 }

@@ -1,0 +1,51 @@
+/** Generates the reference page of the commands and their flags from the definitions that the command line parses. */
+import { type Template, translate } from '#core/base';
+import type { Command, Flag } from '../../server/src/cli/command';
+import { commands } from '../../server/src/cli/commands';
+import { commonFlags } from '../../server/src/cli/flags';
+import { spell } from '../../server/src/cli/help';
+
+const listed = commands.filter(({ hidden }) => hidden !== true);
+
+/** Returns the Markdown that lists every command. A flag that several commands share appears once. */
+export function flagsPage(): string {
+  const allRows = new Set(listed.flatMap(rowsOf));
+  const shared = [...allRows].filter((row) => usersOf(row).length > 1);
+  return [
+    '# Commands and flags',
+    '```sh\nregionwise help simulate\n```',
+    '`regionwise help COMMAND` also prints examples and exit codes.',
+    ...listed.map((command) => section(command, shared)),
+    '## Shared flags',
+    [
+      '| flag | meaning | commands |',
+      '|---|---|---|',
+      ...shared.map((row) => `${row} ${usersOf(row).join(', ')} |`),
+      ...commonFlags.map((flag) => `${rowOf(flag)} all |`),
+    ].join('\n'),
+  ].join('\n\n');
+}
+
+function section(command: Command, shared: readonly string[]): string {
+  const usage = `regionwise ${command.name} ${command.operands}`.trimEnd();
+  const rows = rowsOf(command).filter((row) => !shared.includes(row));
+  const table = rows.length === 0 ? [] : [['| flag | meaning |', '|---|---|', ...rows].join('\n')];
+  return [`## \`${command.name}\``, `\`${usage}\`: ${english(command.about)}.`, ...table].join('\n\n');
+}
+
+function usersOf(row: string): string[] {
+  return listed.filter((command) => rowsOf(command).includes(row)).map(({ name }) => `\`${name}\``);
+}
+
+function rowsOf({ flags }: Command): string[] {
+  return flags.filter(({ hidden }) => hidden !== true).map(rowOf);
+}
+
+function rowOf(flag: Flag): string {
+  return `| \`${spell(flag)}\` | ${english(flag.about)} |`;
+}
+
+/** Returns the English text, with the characters escaped that Markdown would interpret in a table. */
+function english(text: Template): string {
+  return translate(text, 'en').replace(/[|*]/g, '\\$&');
+}

@@ -1,0 +1,95 @@
+/** Generates the reference pages of the plan's and the scenario's keys from the tables that validate those files. */
+import { planTree } from '#core/input/formats/plan/keys';
+import { scenarioTree } from '#core/input/formats/scenario/keys';
+import type { KeyNode, KeySpec } from '#core/input/formats/schema/key-spec';
+
+/** The keys that repeat an earlier row. `notes` describes them in one sentence. */
+const repeated = [
+  /^hardware\.(?!default\.)/,
+  /^hosts\.\*\.(?!labels$)/,
+  /^prices\.(?!node|s3|traffic)/,
+  /^observed\.(?!tikv)\w+Memory$/,
+  /^events\[\]\.how\.\w+$/,
+];
+
+const components = '`tidb`, `tikv`, `pd`, `tiflash`, `tiproxy`, `ticdc` and `monitoring`';
+
+/** A sentence for each section that has repeated keys. */
+const notes: Readonly<Record<string, string>> = {
+  observed:
+    '`tidbMemory`, `pdMemory`, `tiflashMemory`, `ticdcMemory` and `tiproxyMemory` work like `tikvMemory`.',
+  hardware: `${components} take the keys of \`default\`.`,
+  hosts: 'A host also takes the keys of `hardware.default`.',
+  prices: `${components} override \`node\` for one component.`,
+};
+
+/** The name that replaces `*` in an example, by the path of its parent key. */
+const wildcardNames: Readonly<Record<string, string>> = {
+  hosts: '10.0.1.1',
+  'hosts.*.labels': 'zone',
+  formulas: 'space_amplification',
+  'events[].config': 'schedule.max-store-down-time',
+};
+
+/** Returns the Markdown that lists the keys of a plan. */
+export function planKeysPage(): string {
+  return keysPage('Keys of a plan', 'workload: { data: 500 GB }', '[The plan](plan.md)', planTree);
+}
+
+/** Returns the Markdown that lists the keys of a scenario. */
+export function scenarioKeysPage(): string {
+  const example = 'events: [{ at: 0 s, fail: zone=z3 }]';
+  return keysPage('Keys of a scenario', example, '[Scenarios](scenarios.md)', scenarioTree);
+}
+
+function keysPage(title: string, example: string, link: string, tree: KeyNode): string {
+  return [
+    `# ${title}`,
+    `\`\`\`yaml\n${example}\n\`\`\``,
+    `${link} explains the file. In a key, \`[]\` is an item of a list and \`*\` is a name of your choice.`,
+    ...[...tree.children].map(([name, node]) => section(name, node)),
+  ].join('\n\n');
+}
+
+function section(name: string, node: KeyNode): string {
+  const start = node.item === undefined ? `${name}.` : `${name}[].`;
+  const rows = descendants(node).flatMap((one) => {
+    const { spec } = one;
+    if (spec === undefined || !spec.path.startsWith(start) || spec.path.endsWith('[]')) return [];
+    if (repeated.some((pattern) => pattern.test(spec.path))) return [];
+    const key = spec.path.slice(start.length).replaceAll('\\', '');
+    return [`| \`${key}\` | ${meaningOf(spec)} | ${exampleCell(one)} |`];
+  });
+  const about = [
+    node.spec === undefined ? undefined : meaningOf(node.spec),
+    notes[name],
+    rows.length === 0 || node.wildcard !== undefined ? `Example: \`${name}: ${exampleOf(node)}\`` : undefined,
+  ].filter((sentence) => sentence !== undefined);
+  const table =
+    rows.length === 0 ? [] : [['| key | meaning | example |', '|---|---|---|', ...rows].join('\n')];
+  return [`## \`${name}\``, about.join(' '), ...table].join('\n\n');
+}
+
+function descendants(node: KeyNode | undefined): KeyNode[] {
+  return node === undefined
+    ? []
+    : [node, ...[...node.children.values(), node.wildcard, node.item].flatMap(descendants)];
+}
+
+function meaningOf({ description, type, fallback }: KeySpec): string {
+  const words = type.kind === 'word' ? ` One of ${type.words.map((word) => `\`${word}\``).join(', ')}.` : '';
+  return `${description.en}${words}${fallback === undefined ? '' : ` Default: \`${fallback}\`.`}`;
+}
+
+/** Returns the example of a value. A map or a list has none, because the rows of its keys follow. */
+function exampleCell({ spec }: KeyNode): string {
+  return spec?.example === undefined ? '' : `\`${spec.example}\``;
+}
+
+/** Returns an example in YAML's flow style. The example of a map has only its first key. */
+function exampleOf({ spec, item, wildcard, children }: KeyNode): string {
+  if (spec?.example !== undefined) return spec.example;
+  if (item !== undefined) return `[${exampleOf(item)}]`;
+  if (wildcard !== undefined) return `{ ${wildcardNames[spec?.path ?? '']}: ${exampleOf(wildcard)} }`;
+  return `{ ${[...children].slice(0, 1).map(([key, child]) => `${key}: ${exampleOf(child)}`)} }`;
+}
