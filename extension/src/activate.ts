@@ -6,9 +6,15 @@ import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { ClusterView } from './cluster-view/cluster-view';
-import { ClusterAtHand } from './commands/clusterAtHand';
 import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
+import {
+  importCommand,
+  offerLog,
+  restartCommand,
+  sampleCommand,
+  whatIfCommand,
+} from './commands/errorMessages';
 import { explainRule, registerRulePages } from './commands/explainRule';
 import { importClipboard } from './commands/importClipboard';
 import { newScenario } from './commands/newScenario';
@@ -17,7 +23,7 @@ import { openSample } from './commands/openSample';
 import { restartServer } from './commands/restartServer';
 import { runScenario } from './commands/runScenario';
 import { simulateFailure } from './commands/simulateFailure';
-import { importCommand, offerLog, restartCommand, sampleCommand, whatIfCommand } from './commands/waysOut';
+import { TopologyFinder } from './commands/topologyFinder';
 import type { Detected } from './detect';
 import { besideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
@@ -47,14 +53,14 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   );
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),
-    again: (uri, shown) => void simulate(desk, uri, shown),
+    again: (uri, shown) => void simulate(services, uri, shown),
   });
   const changes = new ChangePanels(context.workspaceState);
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const form = new FormPanel(session, context.workspaceState);
-  const desk = { session, outcomes, reports };
-  const atHand = new ClusterAtHand(
+  const services = { session, outcomes, reports };
+  const finder = new TopologyFinder(
     session,
     () => reports.activeCluster ?? imports.activeCluster ?? form.activeCluster,
   );
@@ -71,7 +77,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     });
   const onCluster = (command: string, run: (uri: Uri, ...args: unknown[]) => unknown, alsoTakes?: Detected) =>
     register(command, async (argument, ...args) => {
-      const uri = await atHand.find(argument, alsoTakes);
+      const uri = await finder.find(argument, alsoTakes);
       if (uri !== undefined) await run(uri, ...args);
     });
 
@@ -86,12 +92,14 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     new ScenarioTests(session),
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
-    atHand,
+    finder,
     onCluster(commands.showReport, (uri, tab) =>
       reports.open(uri, { tab: tab === 'bill' ? tab : readTab(tab) }),
     ),
-    onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
-    onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
+    onCluster(commands.simulateFailure, (uri, fail, cluster) =>
+      simulateFailure(services, uri, fail, cluster),
+    ),
+    onCluster(commands.playScenario, (uri, beside) => runScenario(services, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
     onCluster(commands.sizeCluster, (uri, keys, cluster) => form.open(uri, keys, cluster)),
     onCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
@@ -100,7 +108,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(commands.newTopology, (uri) => newTopology(session, uri)),
     register(commands.design, (uri) => design(session, uri)),
     register(commands.explainRule, explainRule),
-    register(importCommand, async () => importClipboard(session, imports, await atHand.withoutAsking())),
+    register(importCommand, async () => importClipboard(session, imports, await finder.withoutAsking())),
     register(sampleCommand, () => openSample(context)),
     register(showLogCommand, () => session.output.show()),
     register(restartCommand, () => restartServer(session)),

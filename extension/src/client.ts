@@ -25,7 +25,7 @@ import {
   type WorkDone,
 } from '../../server/src/protocol/requests';
 import { askForValues } from './ask-values';
-import { offerLog } from './commands/waysOut';
+import { offerLog } from './commands/errorMessages';
 import { documentSelector } from './documents';
 import { LensCommands } from './lens-commands';
 import { listFolder, readFile } from './read-file';

@@ -11,14 +11,14 @@ import type { Session } from './client';
 import type { Outcomes } from './outcomes';
 
 /** The services that a simulation command needs. */
-export interface SimulationDesk {
+export interface SimulationServices {
   readonly session: Session;
   readonly outcomes: Outcomes;
   readonly reports: ReportPanel;
 }
 
 /** Simulates a run with a progress notification, draws the outcome on the lines of its topology, and opens the report. */
-export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): Promise<void> {
+export async function simulate(services: SimulationServices, uri: Uri, failure: Shown): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
   const params: SimulateParams = { uri: uri.toString(), ...failure };
@@ -26,7 +26,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
     failure.fail === undefined
       ? l10n.t('Simulating {0}', runName(failure))
       : l10n.t('Simulating the failure');
-  const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
+  const answer = await services.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,
     params,
@@ -38,7 +38,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
   }
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
   // If the text was edited meanwhile, omit the answer so that the report simulates the run again.
-  await desk.reports.open(topology, {
+  await services.reports.open(topology, {
     shown: failure,
     answer: document.version === version ? answer : undefined,
   });

@@ -8,7 +8,7 @@ import {
   designRequest,
 } from '../../server/src/protocol/design';
 import type { Session } from '../src/client';
-import { offerLog } from '../src/commands/waysOut';
+import { offerLog } from '../src/commands/errorMessages';
 import { reopen } from '../src/documents';
 import { PageRequests } from './live/requests';
 import { readMessage } from './messages';

@@ -13,7 +13,7 @@ import {
 } from 'vscode';
 import { commands, type Shown, settingsSection } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
-import { topologyOf } from '../src/commands/clusterAtHand';
+import { topologyOf } from '../src/commands/topologyFinder';
 import { detectIn } from '../src/detect-in';
 import { isOurs, reopen } from '../src/documents';
 import type { Outcomes } from '../src/outcomes';

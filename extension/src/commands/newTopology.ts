@@ -23,8 +23,8 @@ import { detect } from '../detect';
 import { detectIn } from '../detect-in';
 import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
+import { offerFirstCluster } from './errorMessages';
 import { pick } from './pick';
-import { offerFirstCluster } from './waysOut';
 
 /** The target of the new files: a folder and, optionally, an empty document that becomes the topology. */
 interface Destination {

@@ -7,17 +7,17 @@ import {
   scenariosRequest,
 } from '../../../server/src/protocol/requests';
 import { readShown } from '../../webview/messages';
-import { type SimulationDesk, simulate } from '../simulate';
+import { type SimulationServices, simulate } from '../simulate';
 import { pick } from './pick';
 
 /** Runs *Simulate Scenario…* for a scenario file, or for one picked for a topology. `beside` is a run to compare it with. */
-export async function runScenario(desk: SimulationDesk, uri: Uri, beside?: unknown): Promise<void> {
+export async function runScenario(services: SimulationServices, uri: Uri, beside?: unknown): Promise<void> {
   const params = { uri: uri.toString() };
-  const answer = await desk.session.request<ScenariosAnswer>(scenariosRequest, params);
+  const answer = await services.session.request<ScenariosAnswer>(scenariosRequest, params);
   if (answer.scenarios.length === 0)
     return showNothingToSimulate(
       uri,
-      (await desk.session.request<DomainsAnswer>(domainsRequest, params)).problem,
+      (await services.session.request<DomainsAnswer>(domainsRequest, params)).problem,
     );
   const shown = readShown(beside);
   const scenario = await pick(
@@ -29,7 +29,8 @@ export async function runScenario(desk: SimulationDesk, uri: Uri, beside?: unkno
   const run = await completeRun(picked.run, scenario, ({ title, choices: [value = ''] }) =>
     window.showInputBox({ title: scenario.label, prompt: title, value, ignoreFocusOut: true }),
   );
-  if (run !== undefined) await simulate(desk, uri, shown === undefined ? run : { ...shown, compared: run });
+  if (run !== undefined)
+    await simulate(services, uri, shown === undefined ? run : { ...shown, compared: run });
 }
 
 /** Warns that a file has nothing to simulate, using the server's `problem` if there is one. */

@@ -3,7 +3,7 @@ import type { MenuAnswer, MenuParams } from '../../../server/src/protocol/failur
 import { readFailure } from '../../../server/src/protocol/read-failure';
 import { domainsRequest } from '../../../server/src/protocol/requests';
 import { runWith } from '../../webview/drawing/down';
-import { type SimulationDesk, simulate } from '../simulate';
+import { type SimulationServices, simulate } from '../simulate';
 import { pickFailure } from './pickFailure';
 import { runScenario, showNothingToSimulate } from './runScenario';
 
@@ -12,20 +12,20 @@ import { runScenario, showNothingToSimulate } from './runScenario';
  * unless `fail` names it. Then it draws the outcome on the lines and opens the report.
  */
 export async function simulateFailure(
-  desk: SimulationDesk,
+  services: SimulationServices,
   uri: Uri,
   fail?: unknown,
   cluster?: unknown,
 ): Promise<void> {
   const given = readFailure(fail, cluster);
-  const shown = desk.outcomes.downIn(uri);
-  if (given !== undefined && shown === undefined) return simulate(desk, uri, given);
+  const shown = services.outcomes.downIn(uri);
+  if (given !== undefined && shown === undefined) return simulate(services, uri, given);
   const params: MenuParams = { uri: uri.toString(), shown };
-  const { menu, problem } = await desk.session.request<MenuAnswer>(domainsRequest, params);
+  const { menu, problem } = await services.session.request<MenuAnswer>(domainsRequest, params);
   if (menu === undefined) return showNothingToSimulate(uri, problem);
-  if (given !== undefined) return simulate(desk, uri, runWith(menu, shown, given));
+  if (given !== undefined) return simulate(services, uri, runWith(menu, shown, given));
   const picked = await pickFailure(menu, workspace.asRelativePath(uri), cluster, shown);
-  if (picked === 'scenarios') await runScenario(desk, uri);
-  else if (picked === 'nothing') await desk.reports.clear(uri);
-  else if (picked !== undefined) await simulate(desk, uri, picked);
+  if (picked === 'scenarios') await runScenario(services, uri);
+  else if (picked === 'nothing') await services.reports.clear(uri);
+  else if (picked !== undefined) await simulate(services, uri, picked);
 }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { Control } from '../../../server/src/protocol/what-if';
-import { choose, standing } from '../../webview/live/steps';
+import { choose, controlPosition } from '../../webview/live/steps';
 
 const step = (value: number) => ({ value, text: value < 1 ? `${value * 1000} GB` : `${value} TB` });
 
@@ -26,7 +26,7 @@ describe('a control of What if', () => {
   ];
   for (const [what, control, value, steps, before] of rows) {
     it(what, () => {
-      const found = standing(control, value === undefined ? {} : { disk: step(value) });
+      const found = controlPosition(control, value === undefined ? {} : { disk: step(value) });
       const marked = found.steps.map((one, at) =>
         at !== found.at ? one.value : found.isSet ? `[${one.value}]` : `(${one.value})`,
       );

@@ -1,7 +1,7 @@
 /** This module runs inside the page. It handles the controls of *What if*: sliders, − and + buttons, *Reset* and *Apply*. */
 import { on } from '../../../server/src/protocol/page-events';
 import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
-import { type Chosen, choose, isPresent, standing } from './steps';
+import { type Chosen, choose, controlPosition, isPresent } from './steps';
 
 /** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
 export class Controls {
@@ -24,7 +24,7 @@ export class Controls {
     on('click', '[data-control] [data-step]', (button) => {
       const control = controlOf(button);
       set(button, (chosen) => {
-        const { at, isSet } = standing(control, chosen);
+        const { at, isSet } = controlPosition(control, chosen);
         return choose(control, chosen, isSet ? at + Number(button.dataset.step) : at);
       });
     });
@@ -65,7 +65,7 @@ export class Controls {
 
 function showControl(element: HTMLElement, chosen: Chosen): void {
   const control = controlOf(element);
-  const { steps, at, isSet, before } = standing(control, chosen);
+  const { steps, at, isSet, before } = controlPosition(control, chosen);
   const text = chosen[control.name]?.text;
   element.classList.toggle('moved', text !== undefined);
   element.classList.toggle('unset', control.present === null);

@@ -10,7 +10,7 @@
 import { on } from '../../../server/src/protocol/page-events';
 import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
 import { Controls } from './controls';
-import { holdingStill, markBusy, replacePart, showStatus } from './parts';
+import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
 /** The debounce delay of a text field in a slow form. */
 const settleMs = 500;
@@ -97,7 +97,7 @@ export class LiveInputs {
     form.dataset.kept = '';
     const isLast = update.serial === this.serial;
     if ('problem' in update) markBusy(form, !isLast);
-    holdingStill(form, () => {
+    keepControlsInPlace(form, () => {
       if ('problem' in update) showStatus(form, update.problem);
       else this.show(update.html, isLast);
       this.controls.show(form);

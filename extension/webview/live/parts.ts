@@ -43,7 +43,7 @@ export function showStatus(form: Element, text: string): void {
 }
 
 /** Runs `change` and keeps the controls at their position on the screen, because the pointer may be on one of them. */
-export function holdingStill(form: Element, change: () => void): void {
+export function keepControlsInPlace(form: Element, change: () => void): void {
   const controls = form.querySelector('[data-part=controls]');
   const above = controls?.previousElementSibling;
   const before = controls?.matches(':hover, :focus-within') ? controls.getBoundingClientRect() : undefined;

@@ -4,7 +4,7 @@ import type { Control, ControlStep } from '../../../server/src/protocol/what-if'
 /** The values that the user has changed, by control name. */
 export type Chosen = Readonly<Record<string, ControlStep>>;
 
-export interface Standing {
+export interface ControlPosition {
   /** The control's steps, plus the chosen value if an edit of the files has removed it from them. */
   readonly steps: readonly ControlStep[];
   readonly at: number;
@@ -14,7 +14,10 @@ export interface Standing {
   readonly before: string;
 }
 
-export function standing({ name, steps, start, present, shown }: Control, chosen: Chosen): Standing {
+export function controlPosition(
+  { name, steps, start, present, shown }: Control,
+  chosen: Chosen,
+): ControlPosition {
   const step = chosen[name];
   if (step === undefined) return { steps, at: start, isSet: present !== null, before: shown };
   const lower = steps.filter(({ value }) => value < step.value);
@@ -32,7 +35,7 @@ export function standing({ name, steps, start, present, shown }: Control, chosen
 
 /** Returns the choices after a control has moved to step `at`. Moving back to the value in the files removes its choice. */
 export function choose(control: Control, chosen: Chosen, at: number): Chosen {
-  const step = standing(control, chosen).steps[at];
+  const step = controlPosition(control, chosen).steps[at];
   if (step === undefined) return chosen;
   const { [control.name]: _, ...others } = chosen;
   return isPresent(control, step) ? others : { ...others, [control.name]: step };

@@ -1,5 +1,5 @@
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser';
-import type { Door } from './host';
+import type { ServerRuntime } from './host';
 import { lifeCycle } from './life-cycle';
 import { type FromWorker, type ToWorker, workerName } from './work/messages';
 
@@ -18,7 +18,7 @@ declare const Worker: new (
 };
 
 /** Returns the connection and the host for a language server that runs as a web worker, for VS Code in a browser. */
-export function open(): Door {
+export function open(): ServerRuntime {
   return {
     connection: createConnection(new BrowserMessageReader(self), new BrowserMessageWriter(self), {
       messageStrategy: lifeCycle(),
@@ -27,7 +27,7 @@ export function open(): Door {
   };
 }
 
-const host: Door['host'] = {
+const host: ServerRuntime['host'] = {
   defer: (task) => setTimeout(() => setTimeout(task, 0), 0),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),

@@ -45,7 +45,7 @@ export interface Thread {
 }
 
 /** The connection to the client and the host services, as one runtime provides them. */
-export interface Door {
+export interface ServerRuntime {
   readonly connection: Connection;
   readonly host: Omit<Host, 'today'>;
 }

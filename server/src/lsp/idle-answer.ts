@@ -8,16 +8,16 @@ import type { AnswerOf, AskedOf } from './work/works';
 const pauseMs = 150;
 
 /** The kinds of work that the editor requests automatically, without a command from the user. */
-type Unasked = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
+type AutomaticWork = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
 
 /** The parameters of a work, without the path and the language. */
-type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;
+type Own<W extends AutomaticWork> = Omit<AskedOf<W>, 'path' | 'language'>;
 
 /**
  * Returns the worker's answer once typing has paused. The answer is cached per reading. While the text has a syntax
  * error, returns the last answer instead. Returns undefined if the client cancels during the wait.
  */
-export async function answerAtRest<W extends Unasked>(
+export async function answerWhenIdle<W extends AutomaticWork>(
   session: Session,
   document: OpenDocument,
   work: W,
@@ -48,7 +48,7 @@ export function refreshLensesWith<W extends 'costs' | 'safeCounts'>(
 ): void {
   const own = {} as Own<W>;
   const shown = JSON.stringify(lastAnswer(document, work, own) ?? none);
-  answerAtRest(session, document, work, own, new CancellationTokenSource().token)
+  answerWhenIdle(session, document, work, own, new CancellationTokenSource().token)
     .then(async (found) => {
       if (found === undefined || JSON.stringify(found) === shown || !session.documents.has(document)) return;
       delete document.current?.lenses;
@@ -59,7 +59,7 @@ export function refreshLensesWith<W extends 'costs' | 'safeCounts'>(
 }
 
 /** Returns the most recent answer, which may belong to an older text. */
-export function lastAnswer<W extends Unasked>(
+export function lastAnswer<W extends AutomaticWork>(
   document: OpenDocument,
   work: W,
   own: Own<W>,
@@ -68,7 +68,7 @@ export function lastAnswer<W extends Unasked>(
 }
 
 /** Asks the worker once per reading. The work has no cancellation token, because several requests may share the answer. */
-function askOnce<W extends Unasked>(
+function askOnce<W extends AutomaticWork>(
   session: Session,
   document: OpenDocument,
   work: W,
@@ -91,6 +91,6 @@ function askOnce<W extends Unasked>(
   return answer;
 }
 
-function nameOf<W extends Unasked>(work: W, own: Own<W>): string {
+function nameOf<W extends AutomaticWork>(work: W, own: Own<W>): string {
   return `${work} ${JSON.stringify(own)}`;
 }

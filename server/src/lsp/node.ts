@@ -8,17 +8,17 @@ import { createConnection } from 'vscode-languageserver/node';
 import { nodeDisk } from '../files/node-disk';
 import { readText } from '../files/read-text';
 import { Git } from '../git';
-import type { Door } from './host';
+import type { ServerRuntime } from './host';
 import { lifeCycle } from './life-cycle';
 import { workerName } from './work/messages';
 
 /** Returns the connection and the host for a server that runs as a process, with `--stdio` or VS Code's `--node-ipc`. */
-export function open(): Door {
+export function open(): ServerRuntime {
   if (process.argv.length < 3) process.argv.push('--stdio');
   return { connection: createConnection({ messageStrategy: lifeCycle() }), host };
 }
 
-const host: Door['host'] = {
+const host: ServerRuntime['host'] = {
   // Wait two turns of the event loop, because the connection handles a queued message in the first turn.
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),

@@ -7,7 +7,7 @@ import type { OnShare } from './work/slices';
 /** The delay before the server starts its own progress notification. */
 const quietMs = 400;
 
-export interface Undertaking {
+export interface ProgressRequest {
   readonly title: string;
   /** The request's parameters, which may have a progress token from the client. */
   readonly params: WorkDone;
@@ -20,7 +20,7 @@ export interface Undertaking {
  */
 export async function withProgress<T>(
   { connection, host }: Session,
-  { title, params, token }: Undertaking,
+  { title, params, token }: ProgressRequest,
   run: (token: CancellationToken, onShare: OnShare) => Promise<T>,
 ): Promise<T> {
   const source = new CancellationTokenSource();

@@ -162,7 +162,7 @@ function listenTo(session: Session): void {
   connection.onInitialized(() => {
     if (session.client.sendsFolders)
       connection.workspace.onDidChangeWorkspaceFolders((change) => on({ kind: 'folders-changed', change }));
-    registerForNews(session);
+    registerForChanges(session);
     warmUpAhead(session);
   });
 }
@@ -267,7 +267,7 @@ function same<T>(asked: T): T {
 }
 
 /** Registers for notifications of changed settings and files, if the client supports dynamic registration. */
-function registerForNews({ client, connection }: Session): void {
+function registerForChanges({ client, connection }: Session): void {
   if (client.registersSettings) {
     const section = { section: settingsSection };
     void connection.client.register(DidChangeConfigurationNotification.type, section);

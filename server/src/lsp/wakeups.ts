@@ -59,7 +59,7 @@ function handle(session: Session, wakeup: Wakeup): void {
       break;
     case 'trusted':
       session.isTrusted = true;
-      showAnew(session);
+      refreshClient(session);
       break;
     case 'settings-arrived':
       renew(session, wakeup.uri);
@@ -67,7 +67,7 @@ function handle(session: Session, wakeup: Wakeup): void {
     case 'folders-changed':
       session.documents.changeFolders(wakeup.change);
       for (const document of session.documents.all()) schedule(session, document);
-      showAnew(session);
+      refreshClient(session);
       break;
     case 'files-changed':
       for (const uri of wakeup.uris) {
@@ -161,7 +161,7 @@ function companionChanged(session: Session, neighbour: Neighbour): void {
     session.statusSent.delete(dependant.uri);
     schedule(session, dependant);
   }
-  showAnew(session);
+  refreshClient(session);
 }
 
 function folderListed(session: Session, { folder, leftOut }: Wakeup & { kind: 'folder-listed' }): void {
@@ -177,11 +177,11 @@ function renew(session: Session, uri: string): void {
   if (document === undefined) return;
   document.forget();
   schedule(session, document);
-  showAnew(session);
+  refreshClient(session);
 }
 
 /** Asks the client to request diagnostics, lenses and hints again, because they have changed without an edit. */
-function showAnew(session: Session): void {
+function refreshClient(session: Session): void {
   refresh(session);
   renewLenses(session);
 }

@@ -55,7 +55,7 @@ export interface Look {
   readonly bucketState?: NodeState | undefined;
 }
 
-interface Pen extends Look, View {
+interface DrawingContext extends Look, View {
   readonly choices: Choices;
   readonly numbers: ReadonlyMap<TopologyInstance, number>;
 }
@@ -94,7 +94,12 @@ export function drawing(
   const format = formatIn(view.language);
   const instances = instancesIn(topology);
   const choices = new Choices(alone, instances, view);
-  const pen: Pen = { ...look, ...view, choices, numbers: new Map(instances.map((one, at) => [one, at])) };
+  const pen: DrawingContext = {
+    ...look,
+    ...view,
+    choices,
+    numbers: new Map(instances.map((one, at) => [one, at])),
+  };
   const machines = topology.children.filter(isMachine);
   const isFew = machines.length <= namedMost;
   const places = topology.children.filter((node) => isFew || !isMachine(node));
@@ -117,7 +122,7 @@ export function drawing(
   return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${density}">${drawn}</div>${bucket(pen)}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
-function bucket({ bucket: text, bucketState: state, choices, numbers }: Pen): Markup | undefined {
+function bucket({ bucket: text, bucketState: state, choices, numbers }: DrawingContext): Markup | undefined {
   if (text === undefined) return undefined;
   const title = partName(bucketPath);
   const attributes = html`class="bucket" title="${title}" data-node="${numbers.size}"${state && html` data-state="${state}"`}`;
@@ -140,7 +145,7 @@ function storesFirst({ instances }: TopologyNode): TopologyInstance[] {
   return instances.toSorted((a, b) => Number(isStore(b)) - Number(isStore(a)));
 }
 
-function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
+function card(node: TopologyNode, namedUpTo: number, pen: DrawingContext): Markup {
   const format = formatIn(pen.language);
   const counts = [...groupBy(instancesIn(node), instanceName)].map(
     ([role, { length }], at) =>
@@ -150,7 +155,7 @@ function card(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
 }
 
 /** Returns a row for each rack, then the machines. Machines without a store come last. */
-function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
+function rows(node: TopologyNode, namedUpTo: number, pen: DrawingContext): Markup {
   const machines = node.children.filter(isMachine);
   const withStores = machines.filter(({ instances }) => instances.some(isStore));
   const named = withStores.length <= namedUpTo ? withStores : [];
@@ -171,7 +176,7 @@ function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
 }
 
 /** Returns the squares of one machine, joined by a bar if there are several. */
-function machine(node: TopologyNode, pen: Pen): Markup {
+function machine(node: TopologyNode, pen: DrawingContext): Markup {
   // If a machine has one instance, that instance's square also represents the machine.
   const around = node.instances.length === 1 ? node.domains : [];
   const squares = storesFirst(node).map((one) => square(one, pen, around));
@@ -180,7 +185,7 @@ function machine(node: TopologyNode, pen: Pen): Markup {
     : html`<div class="machine">${name(node, 'bar', pen)}${squares}</div>`;
 }
 
-function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
+function name(node: TopologyNode, kind: 'name' | 'bar', pen: DrawingContext): Markup {
   const text =
     node.kind === 'label' || node.kind === 'machine'
       ? node.name
@@ -193,7 +198,7 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
   return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
 }
 
-function square(instance: TopologyInstance, pen: Pen, around: readonly string[] = []): Markup {
+function square(instance: TopologyInstance, pen: DrawingContext, around: readonly string[] = []): Markup {
   const { role, id, domains } = instance;
   const title = `${instanceName(instance)} ${id}`;
   const notes = pen.notesOf?.(instance) ?? [];

@@ -34,7 +34,7 @@ export async function openBaseline({ flags, terminal }: Call): Promise<Baseline 
 }
 
 /** Returns the result without the findings that the baseline accepts. */
-export function heldAgainst(
+export function withoutAccepted(
   baseline: Baseline | undefined,
   result: CheckResult,
   input: InputSet,

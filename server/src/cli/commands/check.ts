@@ -23,7 +23,7 @@ import { words } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, destinations } from '../output/deliver';
 import { printWarnings } from '../output/warnings';
-import { heldAgainst, openBaseline, refuseBaseline, staleEntries, writeBaseline } from './check-baseline';
+import { openBaseline, refuseBaseline, staleEntries, withoutAccepted, writeBaseline } from './check-baseline';
 import { type Fixing, fix, refuseFix } from './check-fix';
 
 /** `regionwise check` reports the mistakes in topologies, plans and scenarios. */
@@ -107,7 +107,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     complain(written);
     return exitCode.clean;
   }
-  const result = heldAgainst(baseline, whole, input, call);
+  const result = withoutAccepted(baseline, whole, input, call);
   if (flags.text('format') !== 'json') printWarnings(result, { ...call, language });
   const problems = await deliver(result, targets, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),

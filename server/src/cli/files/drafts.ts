@@ -9,7 +9,7 @@ import { type Message, message } from '#core/base';
 import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { makeFolder } from './put';
-import { holdingSignals } from './signals';
+import { withDeferredSignals } from './signals';
 
 export interface NewFile {
   /** The path as shown in messages. */
@@ -35,7 +35,7 @@ export function withDrafts(
   cwd: string,
   commit: (drafts: readonly Draft[]) => Promise<Message | undefined>,
 ): Promise<Message | undefined> {
-  return holdingSignals(async (signal) => {
+  return withDeferredSignals(async (signal) => {
     const drafts: Draft[] = [];
     const folders: string[] = [];
     try {

@@ -16,7 +16,7 @@ import {
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { reasonOf } from '../../files/read-text';
-import { holdingSignals } from './signals';
+import { withDeferredSignals } from './signals';
 
 /**
  * Replaces the content of a file atomically, by writing a temporary file and renaming it. Keeps the mode and the
@@ -32,13 +32,13 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
   const target = await behindLinks(path);
   await makeFolder(dirname(target));
   const beside = join(dirname(target), `.regionwise-${randomUUID()}`);
-  await holdingSignals(async () => {
+  await withDeferredSignals(async () => {
     try {
       await writeNew(beside, content, old);
       await rename(beside, target);
     } catch (error) {
       await rm(beside, { force: true }).catch(() => undefined);
-      if (old === undefined || !mayStandAlone.includes(reasonOf(error))) throw error;
+      if (old === undefined || !overwriteInPlaceCodes.includes(reasonOf(error))) throw error;
       await overwrite(target, content);
     }
   });
@@ -48,7 +48,7 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
  * The errors after which a file is overwritten in place. They occur if its folder is read-only, if another user owns
  * the file, or if the file is mounted on its own into a container.
  */
-const mayStandAlone = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
+const overwriteInPlaceCodes = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
 /** Returns the descriptor that already writes to this file: standard output, standard error, or N for `/dev/fd/N`. */
 function ownOutput(path: string): number | undefined {

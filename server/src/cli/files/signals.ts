@@ -4,7 +4,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * Runs `work` to completion even after Ctrl-C, so that it can finish or clean up. A signal aborts `stopped`, and is
  * raised again once `work` ends. Repeated signals are ignored, because `npx` forwards each signal a second time.
  */
-export async function holdingSignals<Result>(
+export async function withDeferredSignals<Result>(
   work: (stopped: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   const controller = new AbortController();

@@ -57,14 +57,14 @@ const shownOf = remembered((_: OpenDocument) => new ShownFindings());
 
 function held(fresh: readonly Diagnostic[], good: LastGood): Diagnostic[] {
   const carried = good.diagnostics.flatMap((diagnostic) => {
-    const range = isOfTheText(diagnostic) ? undefined : carry(diagnostic.range, good.changes);
+    const range = isSyntaxDiagnostic(diagnostic) ? undefined : carry(diagnostic.range, good.changes);
     return range === undefined ? [] : [{ ...diagnostic, range }];
   });
-  return [...fresh.filter(isOfTheText), ...carried];
+  return [...fresh.filter(isSyntaxDiagnostic), ...carried];
 }
 
 /** Returns true for a YAML or JSON syntax diagnostic. These always come from the current text. */
-function isOfTheText({ code }: Diagnostic): boolean {
+function isSyntaxDiagnostic({ code }: Diagnostic): boolean {
   return /^(?:yaml|json)\//.test(String(code));
 }
 

@@ -2,14 +2,14 @@ import type { InputFile } from '#core/workspace';
 import { bytesMostOf, companionFile } from '../../files/input-file';
 import type { FileRead } from '../../files/read-text';
 import type { Host } from '../host';
-import { patiently } from '../patience';
+import { waitWithTimeout } from '../read-timeout';
 import type { Neighbour } from './neighbours';
 
 /** Reads a closed file, as `readText` does. */
 export type ReadFile = (uri: string, bytesMost: number) => Promise<FileRead | undefined>;
 
 /** A file that is analysed together with a document. It may be open or closed. */
-export interface Beside extends Pick<InputFile, 'encoding' | 'unreadable'> {
+export interface CompanionFile extends Pick<InputFile, 'encoding' | 'unreadable'> {
   readonly uri: string;
   readonly path: string;
   /** A value that changes whenever the text changes. */
@@ -23,7 +23,7 @@ export interface Beside extends Pick<InputFile, 'encoding' | 'unreadable'> {
  * needed, when a watcher reports a change, and before it is edited.
  */
 export class Companions {
-  private readonly known = new Map<string, Beside>();
+  private readonly known = new Map<string, CompanionFile>();
   /** The latest unfinished read of each file. `wait` is undefined once the read has timed out. */
   private readonly pending = new Map<string, { readonly number: number; wait: Promise<void> | undefined }>();
   /** The files that a document refers to by name. They are kept even if another document's folder search rejected them. */
@@ -37,15 +37,15 @@ export class Companions {
     private readonly changed: (neighbour: Neighbour) => void,
   ) {}
 
-  get(uri: string): Beside | undefined {
+  get(uri: string): CompanionFile | undefined {
     return this.known.get(uri);
   }
 
-  at(path: string): Beside | undefined {
+  at(path: string): CompanionFile | undefined {
     return this.all().find((companion) => companion.path === path);
   }
 
-  all(): Beside[] {
+  all(): CompanionFile[] {
     return [...this.known.values()];
   }
 
@@ -76,7 +76,7 @@ export class Companions {
       this.pending.delete(uri);
       this.keep(neighbour, file);
     });
-    const wait = patiently(this.host, reading, () => {
+    const wait = waitWithTimeout(this.host, reading, () => {
       if (!isLatest()) return;
       this.pending.set(uri, { number, wait: undefined });
       this.keep(neighbour, companionFile(path, { unreadable: 'ETIMEDOUT' }));
@@ -104,7 +104,13 @@ export class Companions {
     const { uri, path, keeps = () => true } = neighbour;
     const isKept = found !== undefined && (this.named.has(uri) || keeps(found.text));
     const { text, ...more } = isKept ? found : { text: undefined };
-    const now: Beside = { ...more, uri, path, revision: `read ${++this.counter}`, getText: () => text };
+    const now: CompanionFile = {
+      ...more,
+      uri,
+      path,
+      revision: `read ${++this.counter}`,
+      getText: () => text,
+    };
     const before = this.known.get(uri);
     if (before !== undefined && isSame(before, now)) return;
     this.known.set(uri, now);
@@ -112,7 +118,7 @@ export class Companions {
   }
 }
 
-function isSame(one: Beside, other: Beside): boolean {
-  const manner = ({ encoding, unreadable }: Beside) => JSON.stringify([encoding, unreadable]);
+function isSame(one: CompanionFile, other: CompanionFile): boolean {
+  const manner = ({ encoding, unreadable }: CompanionFile) => JSON.stringify([encoding, unreadable]);
   return one.getText() === other.getText() && manner(one) === manner(other);
 }

@@ -5,7 +5,7 @@ import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
 import { decodeText } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
-import type { Today } from '../work/change';
+import type { DeployedFiles } from '../work/change';
 import type { OpenDocument } from './document';
 import { folderLister } from './file-reader';
 import { folderUri } from './folders';
@@ -33,7 +33,7 @@ export async function deployedChoices(session: Session, { uri }: ChangeParams): 
   ];
   const choices = [];
   for (const deployed of new Map([document.deployed, ...usual].map((one) => [one.at, one])).values()) {
-    if (deployed.at === uri || !(await readToday(session, document, deployed)).ok) continue;
+    if (deployed.at === uri || !(await readDeployedFiles(session, document, deployed)).ok) continue;
     const detail = usual.includes(deployed)
       ? translate(messages[deployed.kind], languageOf(session, uri))
       : '';
@@ -48,11 +48,11 @@ export function deployedName({ documents }: Session, { kind, at }: Deployed): st
 }
 
 /** Reads the deployed version. It is read on every call, because a commit or a deployment does not notify the editor. */
-export async function readToday(
+export async function readDeployedFiles(
   session: Session,
   document: OpenDocument,
   { kind, at }: Deployed,
-): Promise<Result<Today>> {
+): Promise<Result<DeployedFiles>> {
   if (kind === 'revision') return inRevision(session, document, at);
   if (kind === 'dumps') return withDumps(session, document, at.replace(/\/?$/, '/'));
   const files = await session.documents.borrow(at, async ({ inputs }) => inputs);
@@ -66,7 +66,7 @@ async function inRevision(
   { host, isTrusted }: Session,
   document: OpenDocument,
   at: string,
-): Promise<Result<Today>> {
+): Promise<Result<DeployedFiles>> {
   const { uri, path } = document;
   if (host.gitIn === undefined || !isTrusted || !uri.startsWith('file:'))
     return { ok: false, problem: message(messages.noGit) };
@@ -98,7 +98,11 @@ async function inRevision(
  * Returns the document's files with the dumps of `folder`. The large dump of Regions is skipped: a change plan does
  * not use it.
  */
-async function withDumps(session: Session, { inputs }: OpenDocument, folder: string): Promise<Result<Today>> {
+async function withDumps(
+  session: Session,
+  { inputs }: OpenDocument,
+  folder: string,
+): Promise<Result<DeployedFiles>> {
   const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
   const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
   if (names.length === 0) return refuse(messages.noDumps, session, folder);

@@ -13,7 +13,7 @@ import {
 } from '#core/workspace';
 import type { Deployed } from '../../protocol/requests';
 import { messages } from '../messages';
-import type { Beside } from './companions';
+import type { CompanionFile } from './companions';
 
 /** The analysis of one version of a document, with caches of the results derived from it. */
 export interface Reading {
@@ -41,7 +41,7 @@ export interface LastGood {
 }
 
 /** The inputs of a reading other than the texts of its files. */
-export interface Circumstances {
+export interface ReadingContext {
   /** The settings that apply to the document and to the topologies that it names, by path, nearest first. */
   readonly governed: ReadonlyMap<string, readonly Governed[]>;
   /** The current date, such as `2027-06-30`. */
@@ -146,7 +146,7 @@ export class OpenDocument {
    * Returns the reading of the current text with its companion files. The result is cached. A new reading invalidates
    * the places of older readings, because reused blocks are moved.
    */
-  reading(beside: readonly Beside[], { governed, today }: Circumstances): Reading {
+  reading(beside: readonly CompanionFile[], { governed, today }: ReadingContext): Reading {
     const key = [today, ...beside.map(({ uri, revision }) => `${revision} ${uri}`)].join('\n');
     if (this.made?.revision === this.revision && this.made.key === key) return this.made.reading;
     // Sort by path, as the command line does, so that the findings do not depend on which file is open.

@@ -2,7 +2,7 @@ import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 import { isSettings } from '#core/input';
 import { type AnalysedFile, type InputFile, isDumpName, isPlanName, sameFolder } from '#core/workspace';
 import { toPath } from '../convert';
-import type { Beside, Companions } from './companions';
+import type { CompanionFile, Companions } from './companions';
 import { OpenDocument, type Reading } from './document';
 import { type SettingsOver, settingsOver } from './folder-settings';
 import { type Folders, folderUri } from './folders';
@@ -226,9 +226,9 @@ export class Documents {
     }
   }
 
-  private beside(document: OpenDocument): Beside[] {
-    const fixed: Beside[] = [];
-    const candidates: Beside[] = [];
+  private beside(document: OpenDocument): CompanionFile[] {
+    const fixed: CompanionFile[] = [];
+    const candidates: CompanionFile[] = [];
     for (const { uri, path, named, keeps } of this.neighbours(document)) {
       const file = isSettings(path) ? undefined : (this.at(path) ?? this.companions.get(uri));
       if (file === undefined || (!named && file.getText() === undefined)) continue;
@@ -255,7 +255,7 @@ export class Documents {
   private settingsOf({
     uri,
     path,
-  }: Pick<Neighbour, 'uri' | 'path'>): { readonly over: SettingsOver; readonly file: Beside }[] {
+  }: Pick<Neighbour, 'uri' | 'path'>): { readonly over: SettingsOver; readonly file: CompanionFile }[] {
     const found = settingsOver(uri, path, this.folders).flatMap((over) => {
       const file = this.at(over.path) ?? this.companions.get(over.uri);
       return file?.getText() === undefined ? [] : [{ over, file }];

@@ -1,6 +1,6 @@
 import { isWorthReading, mayBelong, neighboursMost, resolvePath } from '#core/workspace';
 import type { Host } from '../host';
-import { patiently } from '../patience';
+import { waitWithTimeout } from '../read-timeout';
 import { type Neighbour, resolveUri } from './neighbours';
 
 /** Returns the names in a folder, or undefined if it cannot be listed. The URI ends with a slash. */
@@ -85,7 +85,7 @@ export class Folders {
         this.known.set(folder, { from, files });
         this.listed(folder, wanted.length - files.length);
       });
-    const wait = patiently(this.host, listing, () => {
+    const wait = waitWithTimeout(this.host, listing, () => {
       if (this.pending.get(folder)?.listing === listing) this.pending.set(folder, { listing });
     });
     this.pending.set(folder, { listing, wait });

@@ -15,7 +15,7 @@ import { commands } from '../../protocol/requests';
 import { forEditor } from '../../report/sentences';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
 import { sizedIn, sizeRows } from '../lenses/sizing';
 import { messages } from '../messages';
@@ -98,7 +98,7 @@ async function survivalHover(
   const isOnLine = ({ key }: Section) =>
     isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
   if (here === undefined || here.cluster.sections.some(isOnLine)) return [];
-  const survival = await answerAtRest(session, document, 'survival', { cluster: here.index }, token);
+  const survival = await answerWhenIdle(session, document, 'survival', { cluster: here.index }, token);
   return survival === undefined
     ? []
     : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];

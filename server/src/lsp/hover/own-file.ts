@@ -7,7 +7,7 @@ import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
 import type { OpenDocument } from '../documents/document';
 import { ownFileOf } from '../documents/own-file';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
@@ -49,7 +49,7 @@ async function costOf(
   const objective = costedObjectives.find((name) => of?.key === `objectives.${name}`);
   if (objective === undefined) return [];
   const costs = await Promise.race([
-    answerAtRest(session, document, 'costs', {}, token),
+    answerWhenIdle(session, document, 'costs', {}, token),
     new Promise<undefined>((resume) => session.host.after(costPatienceMs, () => resume(undefined))),
   ]);
   const cost = costs?.find((one) => one.objective === objective)?.text;
@@ -88,7 +88,7 @@ async function judgedAs(
   question: JudgedObjective,
   token: CancellationToken,
 ): Promise<string[]> {
-  const answer = await answerAtRest(session, document, 'plan', { question, cluster: 0 }, token);
+  const answer = await answerWhenIdle(session, document, 'plan', { question, cluster: 0 }, token);
   return answer === undefined ? [] : [answer.markdown];
 }
 

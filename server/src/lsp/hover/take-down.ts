@@ -4,7 +4,7 @@ import { type Instance, isIn } from '#core/input';
 import type { SimulatedDown } from '../../protocol/clusters';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import { runsOn } from '../requests/clusters';
 import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
@@ -31,7 +31,7 @@ export async function takeDownHover(
     const instance = cluster.instances.find(isHere);
     if (instance === undefined) continue;
     const fail = runsOn(session, cluster, simulated).flatMap((run) => run.fail ?? []);
-    const answers = await answerAtRest(session, document, 'takeDowns', { cluster: index, fail }, token);
+    const answers = await answerWhenIdle(session, document, 'takeDowns', { cluster: index, fail }, token);
     const found = answers?.get(instance.id);
     if (found === undefined) return [];
     const [answer, ...notes] = takeDownLines(found, languageOf(session, document.uri)).map(plain);

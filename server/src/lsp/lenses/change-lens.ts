@@ -5,7 +5,7 @@ import { findPath, isIn } from '#core/input';
 import { width } from '#core/model';
 import { commands, type Deployed } from '../../protocol/requests';
 import { toRange } from '../convert';
-import { deployedName, readToday } from '../documents/deployed';
+import { deployedName, readDeployedFiles } from '../documents/deployed';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
@@ -116,7 +116,7 @@ async function compare(
   isCurrent: () => boolean,
 ): Promise<void> {
   const { deployed, path, uri, inputs: wanted } = document;
-  const today = await readToday(session, document, deployed);
+  const today = await readDeployedFiles(session, document, deployed);
   const asked = today.ok
     ? { path, language: languageOf(session, uri), today: today.result, wanted }
     : undefined;

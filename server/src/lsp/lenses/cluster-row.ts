@@ -12,7 +12,7 @@ import { missingKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
-import type { Half } from './verdict-lens';
+import type { VerdictSlot } from './verdict-lens';
 
 /** The columns reserved for each verdict lens, whatever other lenses share the line. */
 const verdictColumns = { alone: 30, paired: 22 };
@@ -39,7 +39,7 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     const isAnswered = unanswerable(cluster, analysis) === undefined;
     const cost = isAnswered ? costLens(cluster, plan, language) : undefined;
     const workload = isAnswered ? describeCluster(cluster, plan).demand.subject.workload : undefined;
-    const halves: readonly Half[] =
+    const halves: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
     const columns = halves.length === 1 ? verdictColumns.alone : verdictColumns.paired;
     const lacksFacts = index === 0 && missingKeys(session, document, reading).length > 0;

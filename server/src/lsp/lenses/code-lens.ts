@@ -16,14 +16,14 @@ import { fitLenses, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
 import { planLenses, resolvePlanLens } from './plan-lens';
 import { sizingRows } from './sizing';
-import { fitVerdict, type Half, lensVerdict } from './verdict-lens';
+import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
 
 /** The data of an unresolved lens. */
 interface LensData {
   readonly uri: string;
   /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
-  readonly half?: Half;
+  readonly half?: VerdictSlot;
   /** For a lens in a plan, the question that the lens answers. */
   readonly plan?: PlanQuestion;
   /** The maximum width of the title in columns. */

@@ -4,7 +4,7 @@ import { type JudgedObjective, judgedObjectives, type Plan } from '#core/input';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import type { Session } from '../session';
 import type { PlanQuestion } from '../work/plan';
 import { subjectsOf } from '../work/subjects';
@@ -52,7 +52,7 @@ export async function resolvePlanLens(
   const [cluster] = subjectsOf(analysis, document.path);
   const topology = cluster && session.documents.uriAt(cluster.path);
   if (topology === undefined) return lens;
-  const answer = await answerAtRest(session, document, 'plan', { question, cluster: 0 }, token);
+  const answer = await answerWhenIdle(session, document, 'plan', { question, cluster: 0 }, token);
   if (answer === undefined) return lens;
   const { titles, tab, fail } = answer;
   const title = fitTitle(titles, room);

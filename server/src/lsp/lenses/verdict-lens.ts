@@ -3,13 +3,13 @@ import { width } from '#core/model';
 import type { ReportTab } from '../../protocol/requests';
 import { sendStatus } from '../diagnostics/status';
 import type { OpenDocument } from '../documents/document';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import type { Session } from '../session';
 import type { Verdict } from '../work/verdict';
 import { fitTitle } from './lens-line';
 
 /** Identifies a verdict lens: the only one, or the worse or the other of two lenses that share their width. */
-export type Half = 'alone' | 'worst' | 'other';
+export type VerdictSlot = 'alone' | 'worst' | 'other';
 
 /** The time to wait for the final verdict. A cached simulation arrives within this time, so the lens does not flicker. */
 const graceMs = 20;
@@ -25,9 +25,9 @@ export async function lensVerdict(
   token: CancellationToken,
 ): Promise<Verdict | undefined> {
   const { client, connection, documents, host, log } = session;
-  const first = await answerAtRest(session, document, 'verdict', { cluster }, token);
+  const first = await answerWhenIdle(session, document, 'verdict', { cluster }, token);
   if (first === undefined) return undefined;
-  const final = answerAtRest(session, document, 'survival', { cluster }, token);
+  const final = answerWhenIdle(session, document, 'survival', { cluster }, token);
   const grace = client.refreshesCodeLenses
     ? [new Promise<undefined>((end) => host.after(graceMs, () => end(undefined)))]
     : [];
@@ -47,7 +47,11 @@ export async function lensVerdict(
  * Returns the title and the tab of one lens. `room` is the columns per lens. The worse verdict has priority for the
  * space.
  */
-export function fitVerdict(verdict: Verdict, half: Half, room: number): { title: string; tab: ReportTab } {
+export function fitVerdict(
+  verdict: Verdict,
+  half: VerdictSlot,
+  room: number,
+): { title: string; tab: ReportTab } {
   // `other` may be missing, because the user may have removed the workload since the lens was created.
   const { titles, tab, other = { titles: ['…'], tab } } = verdict;
   if (half === 'alone') return { title: fitTitle(titles, room), tab };

@@ -6,7 +6,7 @@ import { readDeployed } from '../../protocol/read-deployed';
 import type { ChangeAnswer } from '../../protocol/requests';
 import type { EditedFile, RolloutParams } from '../../protocol/what-if';
 import { changePage } from '../../report/change-page';
-import { deployedName, readToday } from '../documents/deployed';
+import { deployedName, readDeployedFiles } from '../documents/deployed';
 import { compareSoon } from '../lenses/change-lens';
 import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
@@ -30,7 +30,7 @@ export async function changePlan(
   const side = (which: 'before' | 'after') => withEdited(document.inputs, rollout?.edited ?? [], which);
   const today = rollout
     ? ({ ok: true, result: { files: side('before') } } as const)
-    : await readToday(session, document, deployed);
+    : await readDeployedFiles(session, document, deployed);
   if (!today.ok) return { problem: render(today.problem, language) };
   if (token.isCancellationRequested) return null;
   const asked = {

@@ -4,7 +4,7 @@ import { answerForm } from '#core/generate';
 import { clusterId } from '#core/input';
 import type { PlanFormAnswer, PlanFormParams } from '../../protocol/plan-form';
 import { formTitle, planFormPage } from '../../report/plan-form';
-import { answerAtRest } from '../idle-answer';
+import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
@@ -45,7 +45,7 @@ export async function planForm(
   const verdict =
     edit || onlyForm
       ? undefined
-      : await answerAtRest(session, document, 'survival', { cluster: index }, token);
+      : await answerWhenIdle(session, document, 'survival', { cluster: index }, token);
   const title = format(formTitle, { name: cluster.name });
   return {
     title,

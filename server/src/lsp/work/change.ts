@@ -8,12 +8,12 @@ import { forEditor } from '../../report/sentences';
 import type { Asked } from './asked';
 
 /** The deployed version: either its files, or the document's folder at a git revision. */
-export type Today =
+export type DeployedFiles =
   | { readonly files: readonly InputFile[]; readonly isFromDumps?: true }
   | { readonly folder: readonly InputFile[] };
 
 export interface ChangeAsked extends Asked {
-  readonly today: Today;
+  readonly today: DeployedFiles;
   readonly wanted: readonly InputFile[];
   /** The name of the cluster, if the files have several. */
   readonly cluster?: string;

@@ -12,7 +12,7 @@ import { forEditor } from '../../report/sentences';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
-import { Lately } from './lately';
+import { LruCache } from './lru-cache';
 import { partOnly } from './part-only';
 import { subjectsOf } from './subjects';
 
@@ -27,7 +27,7 @@ export type SimulatedAnswer =
   | { readonly played: string; readonly cluster: string }
   | { readonly problem: string };
 
-const answers = new Lately<FailureAnswer>(4);
+const answers = new LruCache<FailureAnswer>(4);
 
 /** Simulates a run on the named cluster, or on the first that has its domain. Undefined if the document has no cluster. */
 export function* failure(

@@ -9,7 +9,7 @@ import type { AnswerOf, AskedOf, Work } from './works';
 /** The idle time after which the worker is stopped to free its memory. */
 const idleMostMs = 5 * 60_000;
 
-export interface Order<W extends Work> {
+export interface WorkOrder<W extends Work> {
   readonly work: W;
   readonly asked: AskedOf<W>;
   /** The document whose most recent reading the work uses. */
@@ -24,7 +24,7 @@ export interface Order<W extends Work> {
 }
 
 interface Waiting {
-  readonly order: Order<Work>;
+  readonly order: WorkOrder<Work>;
   /** Resolves the question. The answer is undefined if the question was cancelled or the worker was lost. */
   readonly settle: (answer: unknown) => void;
   readonly fail: (fault: Error) => void;
@@ -47,7 +47,7 @@ export class LongWork {
   constructor(
     private readonly host: Host,
     /** Called if a worker ends unexpectedly, with the reason and the unfinished orders. */
-    private readonly onLoss: (why: string, lost: readonly Order<Work>[]) => void,
+    private readonly onLoss: (why: string, lost: readonly WorkOrder<Work>[]) => void,
   ) {
     this.isPossible = host.startThread !== undefined;
   }
@@ -56,7 +56,7 @@ export class LongWork {
    * Runs a work and returns its answer. Returns undefined if the client cancels, if the worker is lost, or if a newer
    * question of the same kind replaces this one. Rejects if the work throws.
    */
-  do<W extends Work>(order: Order<W>): Promise<AnswerOf<W> | undefined> {
+  do<W extends Work>(order: WorkOrder<W>): Promise<AnswerOf<W> | undefined> {
     const place = slotOf(order);
     for (const [id, { order: older }] of this.waiting) if (slotOf(older) === place) this.giveUp(id);
     const id = ++this.lastId;
@@ -75,7 +75,7 @@ export class LongWork {
     this.sent = new Map();
   }
 
-  private put(id: number, order: Order<Work>): void {
+  private put(id: number, order: WorkOrder<Work>): void {
     this.thread ??= this.start();
     if (this.thread === undefined) {
       this.doHere(id, order).catch((fault: unknown) => this.close(id)?.fail(toError(fault)));
@@ -156,7 +156,7 @@ export class LongWork {
   /** Runs a work on the server's own thread, in time slices. */
   private async doHere(
     id: number,
-    { work, asked, document, onShare, onPartial }: Order<Work>,
+    { work, asked, document, onShare, onPartial }: WorkOrder<Work>,
   ): Promise<void> {
     const { latest } = document;
     if (latest === undefined) return this.close(id)?.settle(undefined);
@@ -172,7 +172,7 @@ export class LongWork {
 }
 
 /** Returns the key under which a newer question replaces an older one. */
-function slotOf({ work, asked, document, purpose }: Order<Work>): string {
+function slotOf({ work, asked, document, purpose }: WorkOrder<Work>): string {
   const part = ['cluster' in asked && asked.cluster, 'question' in asked && asked.question];
   return JSON.stringify([work, document.uri, part, purpose]);
 }

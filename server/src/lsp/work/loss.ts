@@ -2,11 +2,11 @@ import { message, render, translate } from '#core/base';
 import { showMessage } from '../commands/show-message';
 import { messages, workTexts } from '../messages';
 import { languageOf, type Session } from '../session';
-import type { Order } from './long-work';
+import type { WorkOrder } from './long-work';
 import type { Work } from './works';
 
 /** Tells the user that the worker ended with unfinished work, and has the client request the lost lenses again. */
-export function reportLoss(session: Session, why: string, lost: readonly Order<Work>[]): void {
+export function reportLoss(session: Session, why: string, lost: readonly WorkOrder<Work>[]): void {
   const { connection, client } = session;
   const blamed = lost.find(({ work }) => !isForLens(work)) ?? lost[0];
   if (blamed === undefined) return;

@@ -14,8 +14,8 @@ import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
-import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
+import { LruCache } from './lru-cache';
 import { subjectsOf } from './subjects';
 
 /** The question of a plan's lens: what the workload needs, or whether an objective is met. */
@@ -32,7 +32,7 @@ export interface ObjectiveAnswer extends LensAnswer {
   readonly fail?: string;
 }
 
-const judgements = new Lately<readonly ObjectiveJudgement[]>(8);
+const judgements = new LruCache<readonly ObjectiveJudgement[]>(8);
 
 /** Returns the answer for a lens of a plan, or undefined if there is no such cluster, plan or objective. */
 export function* plan(

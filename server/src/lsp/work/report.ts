@@ -14,7 +14,7 @@ import { toRange } from '../convert';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { downParts } from './down-parts';
-import { Lately } from './lately';
+import { LruCache } from './lru-cache';
 
 export interface ReportAsked extends Asked {
   /** The simulation to show in the report, as the JSON text of a `FailureAnswer`. */
@@ -49,7 +49,7 @@ export interface ReportMade {
  * A cache of the report's data, which does not depend on the simulation. The key is the title, which differs by
  * language.
  */
-const reportsOf = remembered((_: Analysis) => new Lately<ReportData>(1));
+const reportsOf = remembered((_: Analysis) => new LruCache<ReportData>(1));
 
 /** Builds the report of a document's clusters as one page. */
 export function* report(

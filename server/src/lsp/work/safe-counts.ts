@@ -3,10 +3,10 @@ import { type LensSafeCount, lensSafeCounts } from '#core/editor';
 import { unanswerable } from '#core/workspace';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
-import { Lately } from './lately';
+import { LruCache } from './lru-cache';
 import { subjectsOf } from './subjects';
 
-const counted = new Lately<LensSafeCount[]>(8);
+const counted = new LruCache<LensSafeCount[]>(8);
 
 /** Returns the safe node counts that differ from the mid estimates, by the name of their cluster. */
 export function* safeCounts(

@@ -6,8 +6,8 @@ import { describeCluster, formatOutcome, partName, type SurviveResult } from '#c
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
 import { messages } from '../messages';
 import { basisOf } from './basis';
-import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
+import { LruCache } from './lru-cache';
 import { subjectsOf } from './subjects';
 import { type Verdict, type VerdictAsked, verdict } from './verdict';
 
@@ -17,7 +17,7 @@ export interface Survival extends Verdict, LensAnswer {
   readonly sentence: string;
 }
 
-const survivals = new Lately<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
+const survivals = new LruCache<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
 
 /** Returns the final verdict with the hover of its lens. This is too slow for the lens's first title. */
 export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<unknown, Survival | undefined> {

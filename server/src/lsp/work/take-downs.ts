@@ -3,7 +3,7 @@ import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
 import { unanswerable, unreadParts } from '#core/workspace';
 import { basisOf } from './basis';
-import { Lately } from './lately';
+import { LruCache } from './lru-cache';
 import { subjectsOf } from './subjects';
 import type { VerdictAsked } from './verdict';
 
@@ -14,7 +14,7 @@ export interface TakeDownsAsked extends VerdictAsked {
 
 type Answers = ReadonlyMap<string, TakeDown>;
 
-const judged = new Lately<Answers>(8);
+const judged = new LruCache<Answers>(8);
 
 /** Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read. */
 export function* takeDowns(analysis: Analysis, asked: TakeDownsAsked): Generator<unknown, Answers> {

@@ -5,8 +5,8 @@ import { describeCluster, formatOutcome, type Headline, type OutcomeStatus, stat
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
-import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
+import { LruCache } from './lru-cache';
 import { subjectsOf } from './subjects';
 
 export interface VerdictAsked extends Asked {
@@ -27,7 +27,7 @@ export interface Verdict extends Omit<LensAnswer, 'markdown'> {
 
 interface OtherVerdict extends Headline, Omit<LensAnswer, 'markdown'> {}
 
-const judged = new Lately<VerdictParts>(8);
+const judged = new LruCache<VerdictParts>(8);
 
 /** Returns the overall verdict. By default it runs no simulation, so it is fast enough for a lens. */
 export function* verdict(

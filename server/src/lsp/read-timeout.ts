@@ -4,7 +4,7 @@ import type { Host } from './host';
 const waitMostMs = 10_000;
 
 /** Waits for a read. If it takes too long, calls `giveUp` and ends the wait. */
-export async function patiently(host: Host, reading: Promise<void>, giveUp: () => void): Promise<void> {
+export async function waitWithTimeout(host: Host, reading: Promise<void>, giveUp: () => void): Promise<void> {
   const late = new Promise<'late'>((resume) => host.after(waitMostMs, () => resume('late')));
   if ((await Promise.race([reading, late])) === 'late') giveUp();
 }

@@ -1,5 +1,5 @@
 /** A least-recently-used cache of an engine's answers. The key (`basis`) covers all inputs of an answer. */
-export class Lately<T> {
+export class LruCache<T> {
   private readonly kept = new Map<string, T>();
   private readonly underWay = new Map<string, Promise<void>>();
 

@@ -5,8 +5,8 @@ import { workspaceClusters } from '../cluster-view/workspace-clusters';
 import type { Detected } from '../detect';
 import { detectIn } from '../detect-in';
 import { isOurs, reopen, uriArgument } from '../documents';
+import { offerFirstCluster } from './errorMessages';
 import { asText } from './pick';
-import { offerFirstCluster } from './waysOut';
 
 /** The time for which the status bar names a topology that was chosen automatically. */
 const noticeMs = 8000;
@@ -14,7 +14,7 @@ const noticeMs = 8000;
 const ofOneCluster: readonly Detected[] = ['tiup', 'operator', 'plan', 'scenario'];
 
 /** Finds the topology that a command applies to, whichever editor or page has the focus. */
-export class ClusterAtHand implements Disposable {
+export class TopologyFinder implements Disposable {
   /** The topology, plan or scenario that last had the focus or was last used by a command. */
   private last: Uri | undefined;
   private readonly subscription: Disposable;
