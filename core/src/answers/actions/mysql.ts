@@ -1,3 +1,5 @@
+/** Builds the commands that run SQL on TiDB with the mysql client. */
+
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { shellWord, withInput, wordOr } from './shell';
 

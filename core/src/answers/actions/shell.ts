@@ -1,3 +1,5 @@
+/** Provides the quoting, variables and here-documents for printed shell commands. */
+
 const plain = /^[\w@%+=:,./-]+$/;
 
 /** Quotes `text` as one shell word if necessary. Names come from files, and users paste the commands into a shell. */

@@ -1,3 +1,5 @@
+/** Defines the interface through which a change uses its deployer, which is TiUP or TiDB Operator. */
+
 import type { Instance } from '../../input/cluster/cluster';
 import type { Command } from '../actions/action';
 import type { Difference } from './difference/difference';

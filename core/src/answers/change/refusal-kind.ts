@@ -1,3 +1,5 @@
+/** Defines the wording of a refused change. */
+
 import type { Template } from '../../base/messages/message';
 
 /** The reason why a change is refused, and what to do instead. Both templates may use `{subject}`. */

@@ -1,3 +1,5 @@
+/** Defines the two clusters that a change compares. */
+
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';

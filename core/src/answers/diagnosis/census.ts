@@ -1,3 +1,8 @@
+/**
+ * Counts Regions by their state: `well` (nothing is missing), `helped` (PD creates an operator) or `stuck` (PD cannot
+ * repair the Region). Stuck Regions are grouped by their reason.
+ */
+
 /** A Region together with what it needs from PD. */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';

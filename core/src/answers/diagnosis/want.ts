@@ -1,3 +1,8 @@
+/**
+ * Decides what a Region needs from PD. A Region is `well` if nothing is missing, `helped` if PD creates an operator
+ * for it, and `blocked` if PD cannot.
+ */
+
 /** The reason why PD cannot make the repair that a Region needs. */
 import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import { takeFirst } from '../../engines/placement/choice';

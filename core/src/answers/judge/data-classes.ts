@@ -1,3 +1,5 @@
+/** Divides a cluster's data into the classes that `survive` judges separately. */
+
 import type { Rule } from '../../engines/placement/model/rule';
 import { type DataClass, isForTiflash, tikvRulesKey } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';

@@ -1,3 +1,9 @@
+/**
+ * Computes keys that are equal for equivalent failures. It uses the placement tree, which nests the stores by their
+ * location labels. An inner node of the tree is called a split, and a leaf a pool. A shape is a node's structure
+ * without names.
+ */
+
 import { cached } from '../../base/collections/maps';
 import { type FailureDomain, kinds, type Members } from '../../model/description/failures/levels';
 import { type Hit, hitOf, markOf } from './copies/hit';

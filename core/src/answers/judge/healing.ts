@@ -1,3 +1,8 @@
+/**
+ * Decides whether PD rebuilds the TiKV copies that a failure takes, and how far apart they end up. A shape is a
+ * failure domain's structure without names, and a pool is a set of stores that no location label distinguishes.
+ */
+
 import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
 import { message, tr } from '../../base/messages/message';

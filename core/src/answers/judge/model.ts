@@ -1,3 +1,5 @@
+/** Prepares a cluster's description for judging failures, with one model for each class of data. */
+
 import { once, remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { limits } from '../../base/text/tree/limits';

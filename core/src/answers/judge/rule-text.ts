@@ -1,3 +1,5 @@
+/** Describes placement rules in words. */
+
 /** The messages that describe a placement rule. */
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';

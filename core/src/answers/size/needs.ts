@@ -1,4 +1,8 @@
-/** Computes the orders: the count of each component, its hardware, its locations, and the resource that decides. */
+/**
+ * Computes an order for each component: the needed count, the hardware, the locations, and the resource that decides.
+ * A site is one tier of a component in one zone. A lack is a resource over its limit, or too few nodes for the
+ * replicas.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';

@@ -1,4 +1,8 @@
-/** Searches for the smallest fleet that the capacity model accepts. */
+/**
+ * Searches for the smallest fleet that the capacity model accepts. It varies the number of machines at each site,
+ * which is one tier of a component in one zone. A lack is a resource over its limit, or too few nodes for the
+ * replicas.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
@@ -115,7 +119,7 @@ export class Search {
       const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      // `level` fits the sites that need most. Start at their own guess for sites that need far less, to save steps.
+      // `level` fits the sites that need most. Sites that need far less start from their own guess, to save steps.
       const start = (sites: readonly Site[]) => (guess(sites) < level / 2 ? guess(sites) : machinesMost);
       counts = this.traded(this.trimmedOrder(counts, this.sites, accepts, start), accepts);
     }

@@ -1,3 +1,5 @@
+/** Lists the assumptions of `survive` about the cluster's state, labels and locations. */
+
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';

@@ -1,3 +1,8 @@
+/**
+ * Groups single failures and pairs of failures into classes of equivalent failures. Positions refer to the placement
+ * tree, which nests the stores by their location labels. A part is a child of a tree node, or a machine in a leaf.
+ */
+
 import { append } from '../../base/collections/maps';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { DomainPosition, Equivalence } from '../judge/equivalence';

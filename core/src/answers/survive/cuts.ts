@@ -1,3 +1,5 @@
+/** Finds the smallest combinations of failures that a cluster does not survive. */
+
 import { type FailureDomain, type FailureLevel, kinds } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';

@@ -1,3 +1,5 @@
+/** Builds the matrix of `survive`: the result of each single failure and each pair of failures on a level. */
+
 import { cached } from '../../base/collections/maps';
 import type { Unrendered } from '../../base/messages/rendered';
 import { asLikely } from '../../model/description/failures/failed-domain';

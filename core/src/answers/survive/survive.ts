@@ -1,3 +1,5 @@
+/** Answers `survive`: which failures a cluster survives, and what each does to its data and service. */
+
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';

@@ -1,3 +1,5 @@
+/** Applies the failure that a question of `why` supposes to the cluster and its Regions. */
+
 import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
 import { absentNodes } from '../../model/description/absent-nodes';

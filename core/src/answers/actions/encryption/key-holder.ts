@@ -1,3 +1,5 @@
+/** Defines the common interface for editing encryption settings on TiUP and on Kubernetes. */
+
 import type { ClusterState } from '../action';
 import type { Encryption, KeyTable, MasterKey } from './master-key';
 

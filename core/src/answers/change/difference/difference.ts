@@ -1,4 +1,6 @@
-/** The differences between today's cluster and the wanted cluster. Computing them needs no simulation, so lenses can. */
+/** Compares today's cluster with the wanted cluster: instances, settings, fields, manifests and placement. */
+
+/** The differences between today's cluster and the wanted cluster. They need no simulation, so lenses can show them. */
 import { groupBy } from '../../../base/collections/maps';
 import { isTombstone } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';

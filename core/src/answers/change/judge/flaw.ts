@@ -1,3 +1,5 @@
+/** Defines the flaws that the intermediate states of a change can have. */
+
 import type { Message } from '../../../base/messages/message';
 
 /** A problem that an intermediate state of a change has, and that neither the start nor the end has. */

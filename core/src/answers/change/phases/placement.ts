@@ -82,7 +82,7 @@ export const placement: Phase = (book) => {
       ? []
       : [(waits) => setReplication(book, name, text, String(old), waits)];
   const [levels, isolation] = [wanted('location-labels'), wanted('isolation-level')];
-  // Clear the old isolation level first if it is no longer a location label, or if the change removes the level.
+  // Clear the old isolation level first: it may no longer be a label, or may forbid the copies' new locations.
   const lifts =
     isolation === '' ||
     (isolation !== undefined && levels?.split(',').includes(now.isolationLevel) === false);

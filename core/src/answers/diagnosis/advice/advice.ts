@@ -1,3 +1,5 @@
+/** Defines the types from which the next steps for a troubled cluster are built. */
+
 import type { Message, Wording } from '../../../base/messages/message';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';

@@ -1,3 +1,5 @@
+/** Builds the commands with which a user dumps the state of a running cluster. */
+
 /** A read-only command that dumps part of the state of a running cluster. */
 import { atLeast } from '../../../base/facts/versions';
 import { type Template, tr } from '../../../base/messages/message';

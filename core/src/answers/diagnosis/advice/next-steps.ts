@@ -1,3 +1,5 @@
+/** Combines all cases of advice into one ordered list of next steps. */
+
 import { render } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';

@@ -1,3 +1,5 @@
+/** Derives the names and addresses that commands need from a cluster's description. */
+
 /** The facts that commands need about a cluster: its names, and the PD member to send requests to. */
 import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';

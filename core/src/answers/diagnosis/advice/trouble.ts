@@ -1,3 +1,5 @@
+/** Defines the input of the advice: which nodes are down, which Regions are affected, and what blocks PD. */
+
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Access } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';

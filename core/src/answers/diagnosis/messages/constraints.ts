@@ -1,3 +1,5 @@
+/** Prints the names and label constraints of placement rules. */
+
 /** Returns the name of a rule as `group/id`. */
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 

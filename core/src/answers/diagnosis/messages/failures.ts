@@ -1,3 +1,5 @@
+/** Words the failures of PD's checkers. */
+
 /** The message for each reason why a checker of PD creates no operator. */
 import { type Template, tr } from '../../../base/messages/message';
 import type { FailureCode } from '../../../engines/placement/trace';

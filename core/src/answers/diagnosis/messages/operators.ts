@@ -1,3 +1,5 @@
+/** Words the steps of PD's operators. */
+
 /** The message for each step of an operator. PD's own terms are kept, because logs and pd-ctl show them. */
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Operator } from '../../../engines/placement/model/operator';

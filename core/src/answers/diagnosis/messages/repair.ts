@@ -1,3 +1,5 @@
+/** Words the outcome of a repair. */
+
 /** The messages about rebuilding copies that `survive`, `simulate` and `why` share. */
 import { tr } from '../../../base/messages/message';
 

@@ -1,3 +1,5 @@
+/** Builds the compact table of Regions that `Copysets` counts. */
+
 /** Groups Regions into kinds. Regions of one kind have the same stores and roles, so they are counted together. */
 import { Column } from '../../../input/cluster/column';
 import { type PeerRole, peerRoles } from '../../../input/cluster/running';

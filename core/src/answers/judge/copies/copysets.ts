@@ -1,3 +1,5 @@
+/** Counts how many Regions a failure leaves unavailable, lost or one copy short. */
+
 import { majority } from '../../../base/facts/majority';
 import { type CopysetColumns, roleAt } from './copyset-builder';
 import { type Shares, tidy } from './shares';

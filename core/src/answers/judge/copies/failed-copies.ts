@@ -1,3 +1,5 @@
+/** Computes how many of a Region's copies a failure takes, as a probability distribution over PD's placements. */
+
 import type { Hit } from './hit';
 import type { PlacementNode } from './placement-tree';
 import { combinationsOf, type DrawWeights } from './selection';

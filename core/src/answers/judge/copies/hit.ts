@@ -1,3 +1,8 @@
+/**
+ * Locates failed stores in the placement tree, which nests the stores by their location labels. An inner node of the
+ * tree is called a split, and a leaf a pool. A shape is a node's structure without names.
+ */
+
 import { append } from '../../../base/collections/maps';
 import { machineMark, type PlacementNode, type PlacementTree } from './placement-tree';
 import type { MachineStores, Part, Shape } from './shape';

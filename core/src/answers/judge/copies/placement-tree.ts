@@ -1,3 +1,5 @@
+/** Builds the placement tree, from which the formulas compute where PD puts a Region's copies. */
+
 import { append, groupBy } from '../../../base/collections/maps';
 import { isolationKey } from '../../../engines/placement/location';
 import { type MachineStores, type Shape, Shapes } from './shape';

@@ -1,3 +1,8 @@
+/**
+ * Converts a distribution of failed copies into the fractions of Regions that are unavailable, lost or one copy
+ * short.
+ */
+
 import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
 import type { ShareRange } from '../../../model/results/results';

@@ -1,3 +1,8 @@
+/**
+ * Computes how PD distributes a Region's copies over failure domains. A shape is a domain's structure without names.
+ * It is a split if a location label divides the domain into child domains, and otherwise a pool of stores.
+ */
+
 import { cached } from '../../../base/collections/maps';
 import { type Candidates, type DrawWeights, drawWeightsOf, type Member, selectionOf } from './selection';
 import type { Group, Shape, Split } from './shape';

@@ -1,3 +1,5 @@
+/** Builds the figures for the tables of a plan. */
+
 /** The expression that is shown for the number of Regions of a table. */
 import { type Template, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';

@@ -1,3 +1,5 @@
+/** Words the headline of `size` if nodes must be added. */
+
 import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';

@@ -1,3 +1,5 @@
+/** Builds the advice for a PD cluster that has lost its majority for good. */
+
 import { atLeast } from '../../../../base/facts/versions';
 import { message, tr } from '../../../../base/messages/message';
 import { dropNodes, emptyPods } from '../../../actions/dead-nodes';

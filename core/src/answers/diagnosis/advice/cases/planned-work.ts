@@ -1,3 +1,5 @@
+/** Builds the advice for stores that are stopped on purpose and come back. */
+
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';

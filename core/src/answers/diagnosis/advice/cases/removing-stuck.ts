@@ -1,3 +1,5 @@
+/** Builds the advice for a scale-in that cannot finish. */
+
 import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';

@@ -1,3 +1,5 @@
+/** Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums. */
+
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes, drainStores, dropNodes } from '../../../actions/dead-nodes';
 import { deleteStore } from '../../../actions/pd-scheduling';

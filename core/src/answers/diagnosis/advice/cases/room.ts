@@ -1,3 +1,5 @@
+/** Builds the advice for missing copies that no existing store can take. */
+
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { pdCommand } from '../../../actions/pd-ctl';

@@ -1,3 +1,5 @@
+/** Builds the advice for tables that have more TiFlash replicas than there are TiFlash nodes. */
+
 import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { mysql } from '../../../actions/mysql';

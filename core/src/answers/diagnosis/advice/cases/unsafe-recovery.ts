@@ -1,3 +1,5 @@
+/** Builds the advice for Regions that have lost their quorum for good. */
+
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../../../base/messages/message';
 import { onlineRecoverySince } from '../../../../engines/raft/tikv/unsafe-recovery';
