@@ -1,4 +1,4 @@
-/** Reads the files of a design back, and asks of them what `size`, `survive`, `check` and `simulate` ask. */
+/** Accepts or refuses a design, by running the checks of `size`, `survive`, `check` and `simulate` on its files. */
 
 import { judgeLatency, modelledLatency } from '../../answers/objectives/latency';
 import { judgingObjectives } from '../../answers/objectives/objectives';
@@ -34,11 +34,11 @@ import { survivalOf, type Wish } from './wish';
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
   readonly role?: Role;
-  /** The machine of `role` needs at least so much for all that runs on it. */
+  /** The least memory that the machine of `role` needs for all of its processes. */
   readonly memoryBytes?: number;
-  /** More stores of the same machine would help. */
+  /** True if more stores on the same kind of machine would help. */
   readonly needsStores?: boolean;
-  /** What `size` orders. */
+  /** The components for which `size` orders more nodes. */
   readonly short?: readonly Order[];
 }
 
@@ -48,10 +48,13 @@ const messages = {
   slow: tr('Its p99 is about {got}, and the goal is {wanted}'),
 };
 
-/** Service is back long before. The repair would take most of the work, and `size` has judged the room for it. */
+/**
+ * The length of the simulation. Service is back much earlier. The repair is slow to simulate, and `size` has already
+ * judged the room for it.
+ */
 const untilMs = 5 * 60_000;
 
-/** `knownCodes`: of the warnings that the cluster had before. They refuse nothing. */
+/** Judges the files of a design. Warnings in `knownCodes`, which the cluster already had, do not refuse the design. */
 export function* accept(
   files: readonly InputFile[],
   wish: Wish,
@@ -83,7 +86,7 @@ export function* accept(
   );
   if (isPdSmall || size.needs.some(({ larger }) => larger !== null))
     return { cause: 'machine', reason: ordered, role: 'pd' };
-  // No machine lifts these, so they are the reason whatever else is amiss.
+  // No other machine fixes these conditions, so they take priority over all later reasons.
   const isStuck = outcome.conditions.some(
     ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
   );
@@ -95,11 +98,11 @@ export function* accept(
     return { cause: 'other', reason: localized(() => repair.reason ?? ''), needsStores: true };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };
-  // `check` holds the objectives against a whole year. `size` has judged them for a shorter horizon.
+  // `check` judges the objectives over a whole year. For a shorter horizon, the verdict of `size` counts.
   const findings = [...analysis.byFile.values()]
     .flat()
     .filter(({ code }) => horizon >= usualHorizon || code !== 'plan/objective-missed')
-    // A small machine may be all that there is. The condition `least-machines` warns of it.
+    // The catalogue may have only small machines. The condition `least-machines` warns about them.
     .filter(({ code }) => code !== 'resources/small-machine');
   const finding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
@@ -119,7 +122,7 @@ export function* accept(
   return isRefused ? simulated : { files, cluster, size, simulated, findings };
 }
 
-/** Why the middle figure of the latency misses `objectives.p99`. Undefined where it does not, or is not known. */
+/** Returns why the middle estimate of the latency misses `objectives.p99`, or undefined if it is met or unknown. */
 export function tooSlow(cluster: Description): Message | undefined {
   const wanted = cluster.demand.subject.plan?.objectives.p99?.value.mid;
   if (wanted === undefined) return undefined;
@@ -141,7 +144,10 @@ function refusalOf({ code, message: problem }: Finding): Refused {
   return { cause: 'other', reason };
 }
 
-/** Returns whose machine lacks memory, and how much it needs. The search counts each role alone, without guests such as monitoring. */
+/**
+ * Returns the role whose machine lacks memory, and the bytes that it needs. The search can miss this, because it
+ * sizes each role alone, without processes such as monitoring on the same machine.
+ */
 function fullMachine(cluster: Description, month: number): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
   const full = memoryBudgetsOf(cluster, month).find(({ status }) => status === 'failed');
   const role = roles.find((one) => full?.components.map(roleOf).includes(one));
@@ -156,7 +162,7 @@ function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
   return isMissed ? { cause: 'other', reason: judged.message } : undefined;
 }
 
-/** How far a part is says nothing of the whole search. */
+/** Drops the progress of `steps`, because the progress of one part says nothing about the whole search. */
 function withoutShares<T>(steps: Generator<unknown, T>): Steps<T> {
   return mapProgress(steps, () => undefined);
 }

@@ -1,4 +1,7 @@
-/** What `design` tries beside a design and does not choose: a lower isolation level, and sharing that the plan does not allow. */
+/**
+ * Explains the alternatives that `design` tries but never chooses: a lower isolation level, and shared machines that
+ * the plan does not allow.
+ */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -29,10 +32,13 @@ export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): S
   return [...loose, ...(yield* withPdShared(wish, candidate)), ...withSeveralStores(wish, candidate)];
 }
 
-/** It is never chosen: once two copies are in one place, the loss of that place stops their data. */
+/**
+ * Prices the design without `isolation-level`. That is never chosen: if one place has two copies of a Region, losing
+ * the place takes the Region offline.
+ */
 function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   const { level, places, replicas, nodes } = candidate;
-  // A spare place heals with the isolation too, and fewer places than copies do not allow it.
+  // With a spare place, PD can repair despite the isolation. With fewer places than copies, there is no isolation.
   if (level === 'host' || places.length !== replicas) return [];
   const same = { ...wish, machines: [nodes.tikv.machine] };
   const choice = yield* new MachineSearch(
@@ -41,7 +47,7 @@ function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]>
     'tikv',
     1,
   ).cheapest();
-  // With a machine for each copy, PD has nowhere to make another.
+  // With only one machine for each copy, PD has no machine for a replacement.
   if (choice === undefined || choice.count === replicas) return [];
   const reason = message(messages.twoCopies, { level, count: choice.count, own: nodes.tikv.count });
   return [rejection(message(messages.loose, { level }), reason)];

@@ -1,4 +1,4 @@
-/** The answers that stand beside the designs in an editor, and what they change in the plan. */
+/** Builds the form that an editor shows beside the designs, and turns its answers into changes of the plan. */
 
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, message, type Template, tr } from '../../base/messages/message';
@@ -24,7 +24,7 @@ import { type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
-  /** The options of `designing` that the answers come to. Absent where one is refused. */
+  /** The options for `designing` that follow from the answers. Undefined if an answer is invalid. */
   readonly options?: { readonly platform: Platform; readonly changes: PlanChanges };
 }
 
@@ -50,8 +50,8 @@ const messages = {
 };
 
 /**
- * The fields for a plan, with `answers` by their ids. A field without an answer keeps what the plan says. Undefined where the
- * plan has an error of its own, which `designing` reports with its line.
+ * Returns the form's fields for a plan. `answers` is keyed by field id; a field without an answer keeps the plan's
+ * value. Returns undefined if the plan itself has an error, which `designing` reports with its line.
  */
 export function answerPlan(
   file: InputFile,
@@ -78,7 +78,7 @@ export function answerPlan(
     : { fields };
 }
 
-/** An entry without a value removes its key. */
+/** Converts plan entries to changes. An entry without a value removes its key. */
 function changesOf(written: readonly PlanEntry[]): PlanChanges {
   return Object.fromEntries(written.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
 }
@@ -104,7 +104,7 @@ function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string,
     entries: (answer) => writesKey('catalogue', answer && 'aws'),
   };
   return [
-    // A list of the user's own machines has its own prices, or none.
+    // A catalogue of the user's own machines has its own prices, or none, so the switch is hidden.
     ...(plan.catalogue.length > 0 ? [] : [prices]),
     {
       ...platformQuestion,
@@ -148,7 +148,7 @@ function dataRow(plan: Plan): KeyQuestion {
   };
 }
 
-/** TiFlash for a plan without tables: how much of the `data` it copies. */
+/** Returns the TiFlash question for a plan without tables: how much of the `data` TiFlash copies. */
 function amountRow(data: string): KeyQuestion {
   return {
     id: 'tiflash',
@@ -166,7 +166,7 @@ function amountRow(data: string): KeyQuestion {
   };
 }
 
-/** TiFlash for a plan with tables: which of them it copies. A table that has replicas keeps their number. */
+/** Returns the TiFlash question for a plan with tables: which tables TiFlash copies. Existing replica counts are kept. */
 function tablesRow(plan: Plan): KeyQuestion {
   const pairs = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).map((item) =>
     entries(asMap(item))

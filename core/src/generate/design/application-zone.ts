@@ -1,17 +1,17 @@
-/** What `workload.zone` changes in the search: that zone comes first, and its nodes get more of the work. */
+/** Applies `workload.zone` to the search: the application's zone comes first, and its nodes carry more of the load. */
 
 import type { Smallest } from '../../answers/size/search';
 import type { Site } from '../../input/formats/plan/plan';
 import { exampleZone } from '../new/layout';
 import type { Wish } from './wish';
 
-/** The sites of the plan, that of the application first. */
+/** Returns the sites of the plan, with the application's site first. */
 export function sitesInOrder({ plan: { sites, workload } }: Wish): readonly Site[] {
   const isFar = ({ zone }: Site) => Number(zone.toLowerCase() !== workload.zone?.value.toLowerCase());
   return sites.toSorted((a, b) => isFar(a) - isFar(b));
 }
 
-/** Names for so many zones of a plan without sites, that of the application first. */
+/** Returns `count` zone names for a plan without sites, with the application's zone first. */
 export function exampleZones({ plan, options }: Wish, count: number): string[] {
   const own = plan.workload.zone?.value;
   const examples = Array.from({ length: count }, (_, at) => exampleZone(options.platform, at));
@@ -20,8 +20,8 @@ export function exampleZones({ plan, options }: Wish, count: number): string[] {
 }
 
 /**
- * The fewest machines that give the application's zone enough, if they are spread evenly and it takes the first that is left
- * over. Stores are the same in all zones. Undefined without `workload.zone`.
+ * Returns the fewest evenly spread machines that leave enough in the application's zone. That zone receives the first
+ * leftover TiDB machine; all zones have the same number of stores. Returns undefined without `workload.zone`.
  */
 export function evenCount(
   { plan }: Wish,

@@ -1,4 +1,7 @@
-/** Where the machines of a new cluster may stand, with how many replicas, and what runs on them. */
+/**
+ * Lists the arrangements of a new cluster. An arrangement fixes the places (racks, zones or regions), the number of
+ * replicas and the components, but not the machines.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { spareMembers } from '../../base/facts/majority';
@@ -15,42 +18,48 @@ import { hasPrices, levelOf, survivalOf, type Wish } from './wish';
 export type Domain = Pick<Site, 'zone' | 'region'> & { readonly rack?: string };
 
 export interface Arrangement {
-  /** What the copies are spread over. For hosts there is one place. */
+  /** The level over which the copies are spread. For `host`, there is only one place. */
   readonly level: 'host' | 'rack' | 'zone' | 'region';
   readonly places: readonly Domain[];
   readonly replicas: number;
-  /** PD runs on machines of TiDB. */
+  /** True if PD runs on TiDB's machines. */
   readonly isPdShared?: boolean;
-  /** PD may put two copies into one place, where there are no others. */
+  /** True if PD may put two copies into one place when no other place is left. */
   readonly isIsolatedByHost?: boolean;
   readonly tiflash?: TiFlashNodes;
-  /** Those of TiProxy and TiCDC that the plan asks for. */
+  /** The companions (TiProxy, TiCDC) that the plan asks for. */
   readonly companions?: readonly Role[];
 }
 
-/** The fewest nodes of TiFlash. With Compute Nodes its data is in S3, and the others are Write Nodes. */
+/** The minimum numbers of TiFlash nodes. With Compute Nodes, the data is in S3 and `stores` counts Write Nodes. */
 export interface TiFlashNodes {
   readonly stores: number;
   readonly computeNodes: number;
 }
 
-/** More places than these save next to nothing. */
+/** The most places that are tried. More places save almost nothing. */
 const placesMost = 9;
 
-/** TiDB's documentation asks for two in production. One Compute Node alone would not survive a failure either. */
+/** TiDB's documentation asks for two TiFlash nodes in production. A single Compute Node would not survive a failure. */
 const tiflashLeast = 2;
 
-/** Undefined for any other level, and for racks on Kubernetes, which has no standard label for them. */
+/**
+ * Returns the level to spread the copies over. Returns undefined if the plan asks to survive an unsupported level.
+ * That includes racks on Kubernetes, which has no standard label for them.
+ */
 export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
   const level = levelOf(wish);
   if (level === 'zone' || level === 'region') return level;
   if (level === 'rack' && wish.options.platform !== 'kubernetes') return level;
   if (survivalOf(wish).unit === 'domain') return undefined;
-  // `survive` can tell where Pods are only if they are spread over named zones.
+  // `survive` can locate Pods only if they are spread over named zones.
   return wish.options.platform === 'kubernetes' ? 'zone' : 'host';
 }
 
-/** One place for each domain of the level that may be used. Zones of one region are preferred: writes wait for another zone. */
+/**
+ * Returns one place for each usable domain of `level`. Prefers zones in one region, because writes wait for a second
+ * zone.
+ */
 export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Domain[] {
   const sites = sitesInOrder(wish);
   if (sites.length === 0)
@@ -67,7 +76,10 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
   return usable.toSorted((a, b) => b.length - a.length).find((own) => own.length >= replicas) ?? sites;
 }
 
-/** The simplest first. Empty where there are too few places for a majority to outlive one of them. */
+/**
+ * Returns the arrangements to try, simplest first. Returns none if too few places exist to keep a majority after
+ * losing one.
+ */
 export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangement[] {
   const level = spreadLevel(wish) ?? 'host';
   const places = level === 'rack' ? racksOf(wish) : domainsOf(wish, level).slice(0, placesMost);
@@ -84,14 +96,17 @@ export function arrangementsOf(wish: Wish, copies: readonly number[]): Arrangeme
   );
 }
 
-/** Three racks in the first site. */
+/** Returns three racks in the first site. */
 function racksOf(wish: Wish): Domain[] {
   return domainsOf(wish, 'host').flatMap((site) =>
     Array.from({ length: replicas }, (_, at) => ({ ...site, rack: `rack${at + 1}` })),
   );
 }
 
-/** Coupled, and on S3 where that has a price and is ready for production. Empty without TiFlash tables. */
+/**
+ * Returns the TiFlash setups to try: local disks, and also S3 if S3 has a price and the version supports it in
+ * production. Returns an empty list if no table has TiFlash replicas.
+ */
 function tiflashOf(wish: Wish): TiFlashNodes[] {
   const { plan } = wish;
   if (!hasTiFlashTables(plan)) return [];
@@ -105,7 +120,7 @@ export function versionOf({ plan }: Wish): string {
   return plan.version?.value.replace(/^(?=\d)/, 'v') ?? newestLts;
 }
 
-/** The roles whose machines are searched for. That of monitoring follows from theirs. */
+/** Returns the roles whose machines are searched for. The monitoring machine is derived from the result. */
 export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): Role[] {
   return [
     'tikv',
@@ -116,7 +131,10 @@ export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): 
   ];
 }
 
-/** The fewest machines: TiDB's documentation asks for 3 PD, 3 TiKV and 2 of the others in production. Five replicas take two more failures. */
+/**
+ * Returns the minimum number of machines for a role. TiDB's documentation asks for 3 PD, 3 TiKV and 2 of the others
+ * in production. Five replicas raise the minimum, so that two failures are tolerated.
+ */
 export function leastCount(
   { places, replicas: copies, isPdShared, tiflash }: Arrangement,
   role: Role,

@@ -1,4 +1,4 @@
-/** What a search ends with. */
+/** Defines the result of a search for a design: the design that was found, and the options that were rejected. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import type { Order } from '../../answers/size/order';
@@ -14,7 +14,7 @@ import type { Candidate } from './candidate';
 import type { Wish } from './wish';
 
 export interface Rejection {
-  /** The part of the wish that stands in the way. `load`: it is beyond PD. `cost`: it would do, but another is cheaper. */
+  /** The requirement that ruled the option out. `load`: PD cannot carry the load. `cost`: another option is cheaper. */
   readonly cause:
     | 'sites'
     | 'stock'
@@ -28,7 +28,7 @@ export interface Rejection {
     | 'other';
   readonly what: Message;
   readonly reason: Message;
-  /** Of `p99`: the lowest that more nodes gave, in ms. */
+  /** For the cause `p99`: the lowest latency that more nodes reached, in ms. */
   readonly lowestMs?: number;
 }
 
@@ -38,7 +38,7 @@ export interface Accepted {
   readonly cluster: Description;
   readonly size: Pick<SizeResult, 'outcome' | 'uses' | 'bottleneck'> & { readonly needs: readonly Order[] };
   readonly simulated: Design['simulated'];
-  /** What `check` still says of the files. */
+  /** The findings that `check` still reports for the files. */
   readonly findings: readonly Finding[];
 }
 
@@ -47,15 +47,15 @@ export interface Found extends Accepted {
     Design,
     'name' | 'durations' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
   >;
-  /** Of a new cluster. */
+  /** Undefined unless the design is for a new cluster. */
   readonly candidate?: Candidate;
-  /** Of the search: the keys that it did not use. */
+  /** Notes from the search, such as the keys of the plan that it did not use. */
   readonly notes: readonly Message[];
 }
 
 export interface Attempt {
   readonly found?: Found;
-  /** Without a design, the first says why. */
+  /** The rejected options. If no design was found, the first one gives the reason. */
   readonly rejected: readonly Rejection[];
 }
 
@@ -71,7 +71,7 @@ export function costMessage(cost: number, unit: Design['costUnit']): Message {
   return message(messages[unit], { cost: printNumber(cost) });
 }
 
-/** Why the budget does not allow so many USD a month. Undefined where it does. */
+/** Returns why `cost`, in USD a month, exceeds the budget, or undefined if it does not. */
 export function overBudget({ plan }: Wish, cost: number): Message | undefined {
   const budget = (plan.objectives.budget?.value.mid ?? Number.POSITIVE_INFINITY) * hoursOfMonth;
   if (cost <= budget + 1e-6) return undefined;

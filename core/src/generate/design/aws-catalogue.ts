@@ -1,4 +1,4 @@
-/** `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
+/** Lists the machines of `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { awsInstances, gp3, localDisks } from '../../base/facts/aws';
@@ -10,7 +10,7 @@ type InstanceName = keyof typeof awsInstances;
 
 const [mib, gib] = [1024 ** 2, 1024 ** 3];
 
-/** Each machine has at least what TiDB's documentation asks for in production, and a store has at most 4 TB. */
+/** Returns the production machines. Each meets the minimum in TiDB's documentation, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {
   const sizes = [500, 1000, 1500, 2000, 3000, 4000];
   return [
@@ -35,7 +35,7 @@ export function awsCatalogue(): CatalogueMachine[] {
   ];
 }
 
-/** The smaller machines that TiDB documents for tests. */
+/** Returns the smaller machines that TiDB documents for tests. */
 export function awsTestMachines(): CatalogueMachine[] {
   return [
     ...withVolumes('tikv', ['m6i.2xlarge'], plain(200, 500, 1000, 2000)),
@@ -47,7 +47,7 @@ export function awsTestMachines(): CatalogueMachine[] {
   ];
 }
 
-/** Volumes with the speed that costs nothing more. */
+/** Returns volumes of these sizes in GB, with the IOPS and throughput that gp3 includes for free. */
 function plain(...sizes: number[]): Volume[] {
   return sizes.map((gigabytes) => ({ gigabytes, iops: gp3.freeIops, mibps: gp3.freeMibps }));
 }

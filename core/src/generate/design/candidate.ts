@@ -1,4 +1,4 @@
-/** A new cluster that may be proposed: its machines, the nodes on them, and what they cost. */
+/** Defines a candidate, which is a new cluster that may be proposed: its machines, their nodes and their cost. */
 
 import { scheduledNodes } from '../../answers/size/machines';
 import { sum } from '../../base/collections/sum';
@@ -11,16 +11,19 @@ import type { Wish } from './wish';
 
 export interface Choice {
   readonly machine: CatalogueMachine;
-  /** Machines. They are spread evenly over the places, the first ones taking what is left over. */
+  /** The number of machines. They are spread evenly over the places, and the first places take the remainder. */
   readonly count: number;
 }
 
 export interface Candidate extends Arrangement {
-  /** PD beside TiDB has TiDB's machine, and none of its own. Write and Compute Nodes have the same machine. */
+  /**
+   * The choice for each role. A shared PD has TiDB's machine with a count of 0. Write and Compute Nodes use one kind
+   * of machine.
+   */
   readonly nodes: Readonly<Record<'tikv' | 'tidb' | 'pd', Choice> & Partial<Record<Role, Choice>>>;
 }
 
-/** Undefined where a role of the arrangement has no choice. */
+/** Builds a candidate from a choice for each role. Returns undefined if a role of the arrangement has no choice. */
 export function candidateOf(
   arrangement: Arrangement,
   choiceOf: (role: Role) => Choice | undefined,
@@ -42,14 +45,14 @@ export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role
   });
 }
 
-/** The nodes of one component of `size`. */
+/** The nodes of one component, as `size` divides the cluster. */
 export interface NodeGroup {
   readonly role: Role;
   readonly component: Component;
   readonly machine: CatalogueMachine;
   readonly nodes: number;
   readonly machines: number;
-  /** A month. Compute Nodes cost only for the hours of the plan's schedule. */
+  /** The monthly cost. Compute Nodes are paid only for the hours in the plan's schedule. */
   readonly cost: number;
 }
 
@@ -64,14 +67,14 @@ export function groupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
       cost: running * costOf(machine),
     });
     if (role !== 'tiflash' || !candidate.tiflash?.computeNodes) return [group(role, count)];
-    // The arrangement has the Write Nodes, and the search finds the number of Compute Nodes.
+    // The arrangement fixes the number of Write Nodes, and the search finds the number of Compute Nodes.
     const computing = count - candidate.tiflash.stores;
     const running = wish.plan.computeNodes.length === 0 ? computing : scheduledNodes(wish.plan);
     return [group('tiflash-write', count - computing), group('tiflash-compute', computing, running)];
   });
 }
 
-/** A month. */
+/** Returns the monthly cost of all machines of a candidate. */
 export function machineCost(wish: Wish, candidate: Candidate): number {
   return sum(groupsOf(wish, candidate).map(({ cost }) => cost));
 }

@@ -1,4 +1,4 @@
-/** The machines to choose from, and what they cost. */
+/** Lists the generic machines that a design chooses from, and computes what a machine costs. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
@@ -21,15 +21,18 @@ export const relativeCosts = tr(
 
 export const costPoints = tr('A core, 8 GiB of memory and 250 GB of disk count 1 point each.');
 
-/** USD a month, or the `costPoints` for a machine without a price. */
+/** Returns the cost in USD a month, or in points (see `costPoints`) for a machine without a price. */
 export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMachine): number {
   return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursOfMonth;
 }
 
-/** Gigabytes for TiDB's logs and for the sorting of ADD INDEX and IMPORT INTO. Their budget ends at 137 GB. */
+/** The disk of a TiDB machine in GB, for logs and the sorting of ADD INDEX and IMPORT INTO. These need up to 137 GB. */
 export const tidbGigabytes = 150;
 
-/** Each is so many times the machine for production, with disks of so many gigabytes. A store has at most 4 TB, as advised. */
+/**
+ * The generic machines, as multiples of the production machine with disk sizes in GB. A store has at most the advised
+ * 4 TB.
+ */
 const genericSizes: Readonly<
   Record<Role, readonly (readonly [times: number, gigabytes: readonly number[]])[]>
 > = {
@@ -41,7 +44,7 @@ const genericSizes: Readonly<
     [1, [tidbGigabytes]],
     [2, [tidbGigabytes]],
   ],
-  // One PD leads and one Prometheus scrapes, so a larger cluster needs larger machines for them.
+  // A single PD leader and a single Prometheus do all the work, so a larger cluster needs larger machines for them.
   pd: [
     [1, [200]],
     [2, [200]],
@@ -63,7 +66,7 @@ const genericSizes: Readonly<
   ticdc: [[1, [500, 2000]]],
 };
 
-/** The machines that TiDB's documentation asks for in production, and larger ones. */
+/** Returns the machines that TiDB's documentation asks for in production, and larger ones. */
 export function genericCatalogue(): CatalogueMachine[] {
   return roles.flatMap((role) =>
     genericSizes[role].flatMap(([times, disks]) =>
@@ -72,7 +75,7 @@ export function genericCatalogue(): CatalogueMachine[] {
   );
 }
 
-/** The smaller machines that it documents for tests. */
+/** Returns the smaller machines that TiDB documents for tests. */
 export function genericTestMachines(): CatalogueMachine[] {
   const disks = {
     tikv: [200, 500, 1000, 2000],
@@ -105,13 +108,16 @@ function genericMachine(
   };
 }
 
-/** Whether the catalogue allows it, and the machine has a disk where the role needs one. Monitoring takes only those that name it. */
+/**
+ * Returns true if the catalogue allows the role on the machine, and the machine has a disk if the role needs one.
+ * Monitoring runs only on machines that list it in `for`.
+ */
 export function mayRun(machine: CatalogueMachine, role: string): boolean {
   const needsDisk = role !== 'tidb' && role !== 'tiproxy';
   return (machine.for?.includes(role) ?? role !== 'monitoring') && (!needsDisk || machine.diskBytes > 0);
 }
 
-/** Whether `a` has at least as much of everything as `b`. */
+/** Returns true if `a` has at least as much of every resource as `b`. */
 export function covers(a: Hardware, b: Hardware): boolean {
   return (['cpuCores', 'memoryBytes', 'diskBytes', 'diskIops', 'diskBytesPerSecond'] as const).every(
     (key) => (a[key] ?? Number.POSITIVE_INFINITY) >= (b[key] ?? Number.POSITIVE_INFINITY),

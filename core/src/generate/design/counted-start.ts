@@ -1,4 +1,4 @@
-/** `new` without a number of machines: the search of `design` counts them. */
+/** Handles `new` without a number of machines, by letting the search of `design` count them. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
@@ -20,12 +20,15 @@ const messages = {
   nothing: tr('No cluster is enough. {what}: {reason}'),
 };
 
-/** The files, or what is wrong. Without `flag`, the problem names its flag itself. */
+/** The files, or a problem. If `flag` is absent, the problem's message names the flag itself. */
 export type CountedStart =
   | { readonly files: NewFiles }
   | { readonly flag?: string; readonly problem: Message };
 
-/** The cheapest design on generic machines. Undefined where there is nothing to count, and `beginCluster` answers. */
+/**
+ * Returns the cheapest design on generic machines, or undefined if there is nothing to count and `beginCluster`
+ * should answer.
+ */
 export function countedStart(
   answers: Answers & { readonly qps?: string },
   { language, name }: StarterOptions,
@@ -41,7 +44,7 @@ export function countedStart(
   const zones = readZones(answers.zones ?? questions.zones({}).suggested, machines);
   if (!zones.ok) return { flag: 'zones', problem: zones.problem };
   const hasZones = zones.result.count >= replicas;
-  // The search spreads Pods over named zones, and they would stay Pending in a cluster without those.
+  // The search spreads Pods over named zones. In a cluster without these zones, the Pods would stay Pending.
   if (platform.result === 'kubernetes' && !hasZones) return notCounted(messages.zones);
   const survive = readSurvival(answers.survive ?? 'machine', machines, zones.result);
   if (!survive.ok) return { flag: 'survive', problem: survive.problem };
@@ -59,7 +62,7 @@ export function countedStart(
       language,
       platform: platform.result,
       name: name ?? usualNames[platform.result],
-      // Only a design for the loss of a zone is spread over zones.
+      // A design is spread over zones only if it must survive the loss of a zone.
       flags: { data: data.result, qps, survive: hasZones ? 'zone' : 'host' },
     },
   );

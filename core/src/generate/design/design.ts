@@ -1,4 +1,4 @@
-/** `design`: from a workload and objectives to the cluster to buy, and its files. */
+/** Implements `design`: turns a workload and objectives into the cluster to buy, and its files. */
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { futureCount, holdsOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
@@ -56,21 +56,21 @@ const messages = {
 
 export interface Designed {
   readonly result: DesignResult;
-  /** For each of `result.designs`, its files by their names in one folder. The topology is the first. */
+  /** The files for each of `result.designs`, named relative to one folder. The topology comes first. */
   readonly files: readonly (readonly InputFile[])[];
 }
 
 /**
- * Without `plan`, that of `options.from` is used, or the flags alone. A wish that nothing meets is a result, not a problem.
- * A step that is a number tells the share that is done, and a `Preview` has the result so far: the first has the recommended
- * design and the cheapest.
+ * Searches for designs. Without `plan`, uses the plan in `options.from`, or only the flags. A wish that no design
+ * meets is a result, not a problem. Yields numbers for the fraction done, and `Preview`s with the result so far. The
+ * first preview has the recommended and the cheapest design.
  */
 export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Result<Designed>> {
   const task = readTask(plan, options);
   return task.ok ? { ok: true, result: yield* answer(task.result) } : task;
 }
 
-/** Only the `objectiveCosts` of `designing`. Empty where no design meets the plan. */
+/** Computes only the `objectiveCosts` of `designing`. The list is empty if no design meets the plan. */
 export function* costingObjectives(
   plan: InputFile | undefined,
   options: DesignOptions,
@@ -113,7 +113,10 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
     : { ok: false, problem };
 }
 
-/** Five replicas cost more than three, so a search whose rejections are not listed takes them only if it must. */
+/**
+ * Searches for a new cluster. Five replicas cost more, so a search that lists no rejections tries them only if three
+ * fail.
+ */
 function* searchNewCluster(wish: Wish): Steps<Attempt> {
   if (!wish.isTrial && wish.odds === undefined) return yield* designNewCluster(wish);
   const attempt = yield* designNewCluster(wish, [3]);
@@ -123,8 +126,8 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 }
 
 /**
- * The next level that the sites allow, else five replicas. It keeps to the other objectives, the budget too, and is at least as
- * likely to last as the other designs.
+ * Returns a design that survives the next wider level that the sites allow, or else one with five replicas. It meets
+ * the other objectives, including the budget, and is at least as likely to last as the other designs.
  */
 function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
   const { horizon } = wish.options;
@@ -172,7 +175,7 @@ function* answer(task: Task): Steps<Designed> {
     result: {
       ...first,
       designs,
-      // A doubt stays the first note.
+      // If there is a doubt, it remains the first note.
       notes: first.notes.toSpliced(first.outcome.status === 'ok' ? 0 : 1, 0, ...offers.map(text)),
       guesses: yield* withSavings(wish, cheapest, best, weighed),
       objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
@@ -183,13 +186,13 @@ function* answer(task: Task): Steps<Designed> {
   };
 }
 
-/** Changes of the wish with which a sound design is found. `attempt` is the search for one without them. */
+/** Returns changes to the wish that make a sound design possible. `attempt` is the search without these changes. */
 function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt): Steps<Message[]> {
   const strict = (own: Wish, tried: Attempt): Attempt => {
     const [flaw] = tried.found ? unwantedFlaws(own, tried.found) : [];
     return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
   };
-  // The least budget that would do is that of a design which trades TiDB servers for stores.
+  // The lowest sufficient budget is that of a design that may trade TiDB servers for stores.
   const tradesTidb = attempt.rejected[0]?.cause === 'budget';
   return soundInstead(wish, strict(wish, attempt), function* (own) {
     return strict(own, yield* soundDesign({ ...own, tradesTidb }, cheapest, search));
@@ -231,7 +234,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
   };
 }
 
-/** Without what takes more searches. `found` is the recommended design. */
+/** Returns the result without the parts that need further searches. `found` is the recommended design. */
 function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResult> {
   const { wish } = task;
   const { language, horizon, onlyCheapest } = wish.options;
@@ -300,11 +303,11 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: Found): 
   };
 }
 
-/** Returns how much of TiFlash's data in S3 the Compute Nodes can cache in month `horizon`, by the middle figures. */
+/** Returns how much of TiFlash's data in S3 the Compute Nodes can cache in month `horizon`, by the middle estimates. */
 function computeCacheOf(cluster: Description, horizon: number): Pick<Design, 'computeCache'> {
   const { subject, sheet, growing } = cluster.demand;
   if (!isDisaggregated(subject.cluster)) return {};
-  // The formulas know today's data. The same caches over more data are as good as smaller ones.
+  // The formulas use today's data size, so growth is modelled by shrinking the caches in proportion.
   const caches = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
   const later = sheet.with([...hotDataInputs(cluster), ['compute_caches', value(caches, sources.grown)]]);
   const share = later.value('tiflash_cache_share')?.mid;

@@ -1,4 +1,4 @@
-/** The files of a candidate, and the cluster that they describe. */
+/** Writes the files of a candidate, and describes the cluster in them. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { companionRoles } from '../../base/facts/hardware';
@@ -26,7 +26,7 @@ import { levelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
-/** The topology and its plan, and the policy for the bucket of TiFlash on S3. */
+/** Returns the topology and its plan, plus the S3 bucket policy and the leader files if the design needs them. */
 export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish, candidate)): InputFile[] {
   const { language, platform, name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
@@ -84,12 +84,12 @@ export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish
   ];
 }
 
-/** The candidate as every command sees its files. */
+/** Returns the description that every command would read from the candidate's files. */
 export function describeCandidate(wish: Wish, candidate: Candidate): Description {
   return describeWritten(filesOf(wish, candidate));
 }
 
-/** As a plan writes it, in the unit that has fewer digits. */
+/** Formats a price for a plan, per hour unless the monthly price has clearly fewer digits. */
 export function priceText({ price }: Pick<CatalogueMachine, 'price'>): string | undefined {
   if (price === undefined) return undefined;
   const [hourly, monthly] = [price, price * hoursOfMonth].map((value) => `${Number(value.toPrecision(12))}`);
@@ -139,7 +139,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,
-    // Without it PD rebuilds the copies of a lost zone in the others, and they would need room for that.
+    // Without isolation, PD rebuilds the copies of a lost zone in the other zones, which would need room for them.
     isolation: places.length >= replicas && !isIsolatedByHost ? level : 'host',
     version: versionOf(wish),
     split: stores > 1 ? { ...nodes.tikv.machine, stores } : undefined,
@@ -178,7 +178,7 @@ const sizes = [1024 ** 4, 1e12, 1024 ** 3, 1e9, 1024 ** 2, 1e6, 1];
 const planUnits = [' TiB', ' TB', ' GiB', ' GB', ' MiB', ' MB', ' B'];
 const podUnits = ['Ti', 'T', 'Gi', 'G', 'Mi', 'M', ''];
 
-/** In the largest unit that needs no rounding. */
+/** Formats bytes in the largest unit that needs no rounding. */
 function exactBytes(bytes: number, units: readonly string[]): string {
   const whole = Math.floor(bytes);
   const at = sizes.findIndex((size) => whole % size === 0);

@@ -1,4 +1,7 @@
-/** Today's cluster with the nodes that `size` orders for a wish. Its files keep their comments and their order. */
+/**
+ * Implements `design --from`: adds the nodes that `size` orders to today's cluster. The files keep their comments and
+ * order.
+ */
 
 import { addNodes } from '../../answers/size/add-nodes';
 import { hoursOfMonth, listedCosts } from '../../answers/size/machines';
@@ -61,13 +64,13 @@ const messages = {
 export interface Today {
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
-  /** Without the plan, under the names that they have in the design. */
+  /** The cluster's files except the plan, renamed as in the design. */
   readonly files: readonly InputFile[];
-  /** Of the warnings that do not come from its plan. */
+  /** The codes of the existing warnings, except those about the plan. */
   readonly knownCodes: ReadonlySet<string>;
 }
 
-/** Refuses files with errors, or without exactly one cluster. */
+/** Reads today's cluster. Refuses files that have errors, or that do not describe exactly one cluster. */
 export function readToday(given: readonly InputFile[]): Result<Today> {
   const analysis = analyse(given, { language: 'en' });
   const chosen = chooseCluster(analysis, undefined);
@@ -91,10 +94,10 @@ export function readToday(given: readonly InputFile[]): Result<Today> {
   return { ok: true, result: { cluster, plan, files, knownCodes: new Set(codes) } };
 }
 
-/** The keys of today's plan that describe the cluster, and not what is wanted of it. */
+/** The keys of today's plan that describe the cluster itself, as opposed to requirements. */
 const described = ['version', 'hardware', 'hosts', 'sites', 'network', 'failures', 'prices'];
 
-/** The wish with what today's plan knows of the cluster, where it says nothing itself. */
+/** Returns the wish, completed with the facts about the cluster from today's plan. The wish's own keys win. */
 export function wishFor(wish: Wish, { plan }: Today): Wish {
   const taken = described.flatMap((key) => {
     const value = find(plan?.root, key)?.value;
@@ -150,7 +153,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const verdict = yield* accept(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
-  // A companion without a price is left out of the cost, as in `size`, unless more of it must be bought.
+  // As in `size`, a companion without a price is left out of the cost, unless more of its nodes must be bought.
   const unpriced = orders.find(
     ({ component, short: lack }) =>
       machines.get(component)?.price === undefined && (!isCompanion(component) || lack !== null),
@@ -192,7 +195,10 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   return { found: { ...verdict, design, notes }, rejected: [] };
 }
 
-/** The cheapest machine of the catalogue for each companion that is asked for, and of which no file knows any. */
+/**
+ * Returns `hardware` entries for the requested companions that no file describes yet: the cheapest machine with the
+ * advised cores.
+ */
 function firstHardware({ plan, machines }: Wish, cluster: Cluster): Record<string, string> {
   const missing = askedCompanions(plan).filter(
     (role) => instancesOf(cluster, role).length === 0 && !plan.hardware.has(role),
@@ -213,7 +219,10 @@ function describeFiles(files: readonly InputFile[]): Description | undefined {
   return chosen.ok ? describeCluster(chosen.result, workspace.plans.get(chosen.result)) : undefined;
 }
 
-/** The cheapest machine of the catalogue with the hardware of today's nodes, or a Node for such Pods, else one that stands for them. */
+/**
+ * Returns the cheapest catalogue machine that matches today's nodes, or a Node that fits today's Pods. Falls back to
+ * a machine named `current` with today's hardware.
+ */
 function machineLike(
   { machines, plan }: Wish,
   { component, each }: Pick<Need, 'component' | 'each'>,
@@ -280,7 +289,7 @@ function isZone(level: string): boolean {
   return rankOf(level) === rankOf('zone');
 }
 
-/** What today's plan asks for or has measured, and the wish does not. */
+/** Returns a note that lists the keys of today's plan that the wish lacks. */
 function notTaken({ plan: { root } }: Wish, { plan }: Today): Message[] {
   const keys = (plan?.root === undefined ? [] : entries(plan.root)).flatMap(
     ({ key: { text: name }, value }) => {

@@ -1,4 +1,4 @@
-/** Where nothing fits: changes of the wish with which a design is found. */
+/** Suggests changes to the wish that make a design possible, for the case that no design meets it. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { fewestInSteps } from '../../base/collections/fewest';
@@ -37,15 +37,18 @@ const messages = {
   level: tr('`survive: {level}`'),
 };
 
-/** A wish without one of its limits, and the words for the limit that a design found for it needs. */
+/** A wish with one limit removed. `changes` describes the limit that a design found for this wish would need. */
 interface Loosened {
   readonly wish: Wish;
   readonly changes: (found: Found) => readonly Message[];
-  /** The key with that limit, where the design was not held against it yet. */
+  /** Returns the plan keys with the new limit, if the design has not yet been checked against that limit. */
   readonly keys?: (found: Found) => PlanChanges;
 }
 
-/** Removes what stood in the way, then what stands in the way after that. Besides, tries the next lower level alone. */
+/**
+ * Returns the suggestions. Removes the blocking limits one after another, and separately tries surviving the next
+ * lower level.
+ */
 export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
   const lower = lowerLevel(wish);
   const found = lower && (yield* search(lower.wish)).found;
@@ -62,15 +65,15 @@ export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<
   ];
 }
 
-/** The same for a design that is found but is not sound. `search` finds only sound ones. */
+/** Returns the suggestions for a design that was found but is not sound. `search` must find only sound designs. */
 export function soundInstead(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
   return loosen(wish, attempt, search, [], messages.sound);
 }
 
-/** The load is lowered by a twentieth at a time. */
+/** The load is lowered in steps of one twentieth. */
 const loadSteps = 20;
 
-/** The most queries that one cluster takes, where PD or the largest machine is its limit. */
+/** Suggests the highest QPS that one cluster can carry, if PD or the largest machine is the limit. */
 function* withFewerQueries(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
   const qps = wish.plan.workload.qps?.value;
   if (qps === undefined || (first?.cause !== 'load' && first?.cause !== 'machine')) return [];
@@ -91,7 +94,7 @@ function* withFewerQueries(wish: Wish, { rejected: [first] }: Attempt, search: S
   return less && found ? [sentence(found, [less])] : [];
 }
 
-/** Leaders in the application's zone save most round trips, so the plan may keep its p99. */
+/** Suggests leaders in the application's zone. That saves most round trips, so the plan may keep its p99. */
 function* withNearLeaders(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
   const { workload, sites } = wish.plan;
   // `--from` writes no placement rules.
@@ -102,7 +105,7 @@ function* withNearLeaders(wish: Wish, { rejected: [first] }: Attempt, search: Se
   return found ? [sentence(found, [{ wish: near, changes: () => [message(messages.near, { zone })] }])] : [];
 }
 
-/** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */
+/** Suggests the smallest change of `objectives.p99`. That latency may need many more nodes than the cheapest design has. */
 function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
   const ms = Math.ceil(first?.lowestMs ?? Number.POSITIVE_INFINITY);
   if (!Number.isFinite(ms)) return [];
@@ -111,7 +114,7 @@ function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: 
   return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
 }
 
-/** Close reads, where the budget is missed: alone if they keep it, else with the budget that they need. */
+/** Suggests close reads if the budget is exceeded: alone if that is enough, otherwise with the budget that they need. */
 function* withLessTraffic(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
   const close = first?.cause === 'budget' ? withCloseReads(wish) : undefined;
   if (close === undefined) return [];
@@ -124,7 +127,10 @@ function* withLessTraffic(wish: Wish, { rejected: [first] }: Attempt, search: Se
   return near && cheaper && usual && paysOff(usual, cheaper) ? [sentence(cheaper, [reads, near])] : [];
 }
 
-/** The least change of `objectives.restore`, in round times. The cheapest design without the objective bounds it. */
+/**
+ * Suggests the smallest change of `objectives.restore`, as a round time. The cheapest design without the objective is
+ * the upper bound.
+ */
 function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
   const goalMs = wish.plan.objectives.restore?.value.mid;
   if (goalMs === undefined) return [];
@@ -144,7 +150,10 @@ function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
     : [];
 }
 
-/** As a plan writes them, about a tenth apart: from just above `from` seconds to the first that is at least `to`. */
+/**
+ * Returns round times in a plan's notation, about a tenth apart: from just above `from` seconds to the first that
+ * reaches `to`.
+ */
 function roundTimes(from: number, to: number): string[] {
   const times: string[] = [];
   for (let minutes = from / 60; times.length === 0 || minutes * 60 < to; ) {
@@ -256,7 +265,7 @@ function withoutStock(wish: Wish): Loosened {
 function lowerLevel(wish: Wish): Loosened | undefined {
   const wanted = levelOf(wish);
   if (wanted !== 'region' && wanted !== 'zone') return undefined;
-  // Zones of other regions would be as far away.
+  // Zones in other regions would be as far apart as the regions.
   const hasZones = new Set(domainsOf(wish, 'zone').map(({ region }) => region)).size === 1;
   const level =
     wanted === 'region' && hasZones && domainsOf(wish, 'zone').length >= replicas ? 'zone' : 'host';

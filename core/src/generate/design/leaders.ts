@@ -1,4 +1,4 @@
-/** Keeps the leaders of TiKV and PD in the zone of the application: the files that do it, and what it gains. */
+/** Writes the files that keep the leaders of TiKV and PD in the application's zone, and reports the gain in latency. */
 
 import type { Access } from '../../answers/actions/action';
 import { inPod, pdCommand } from '../../answers/actions/pd-ctl';
@@ -37,8 +37,9 @@ const messages = {
 const names = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 
 /**
- * The placement rules and a script that applies them. None without `workload.zone`, or in one zone. The application's zone is
- * the first of the layout. The other copies are voters, so they take over when it fails.
+ * Returns the placement rules and a script that applies them, or no files without `workload.zone` or with a single
+ * zone. The application's zone is the first in the layout. The other copies are voters, so they take over if that
+ * zone fails.
  */
 export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
@@ -60,7 +61,7 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
   const apart = plan.objectives.survive?.value.endsWith('region') ? region : undefined;
   const rules = [
     rule('leader', 'leader', 1, 'zone', 'in', zone),
-    // It replaces PD's rule of that name.
+    // This rule replaces PD's own rule named `default`.
     rule(
       'default',
       'voter',
@@ -85,7 +86,10 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
   ];
 }
 
-/** TiUP names a member `pd-ADDRESS-PORT`, and TiDB Operator after its Pod. The others keep the priority 0. */
+/**
+ * Returns the script's commands. TiUP names a PD member `pd-ADDRESS-PORT`, and TiDB Operator names it after its Pod.
+ * The other members keep the priority 0.
+ */
 function commandsOf(access: Access): string[] {
   const isPod = access.platform === 'kubernetes';
   const file = `${isPod ? '/tmp/' : ''}${names.rules}`;
@@ -96,7 +100,7 @@ function commandsOf(access: Access): string[] {
   ];
 }
 
-/** The p99 of accepted files with their rules, and without them. Null where they have none. */
+/** Returns the p99 of the cluster with and without the leader rules, or null if the files have no such rules. */
 export function leadersOf(files: readonly InputFile[], cluster: Description): Required<Design>['leaders'] {
   const zone = cluster.demand.subject.plan?.workload.zone?.value;
   const others = files.filter(({ path }) => path !== names.rules);
@@ -109,7 +113,10 @@ function p99Of(cluster: Description): number | null {
   return p99 === undefined || use === undefined ? null : Number(p99.mid.toPrecision(3));
 }
 
-/** What to do with the files, and what it gains. Without them, the latency of a cluster over regions. */
+/**
+ * Returns notes on how to apply the leader files, and on the gain. Without these files, notes the latency of a
+ * cluster that spans regions.
+ */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
   if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [farNote(cluster)] : [];
   const { zone, p99Ms, spreadP99Ms } = leaders;

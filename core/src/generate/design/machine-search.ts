@@ -1,4 +1,4 @@
-/** The cheapest machine for one role. The counts come from the search of `size`. */
+/** Finds the cheapest machine for one role. The numbers of machines come from the search of `size`. */
 
 import { countersOf } from '../../answers/size/count-nodes';
 import { shortfallsOf } from '../../answers/size/futures';
@@ -39,59 +39,63 @@ const messages = {
 
 interface Trial {
   readonly hardware: Hardware;
-  /** Infinite where no number is enough. */
+  /** The number of machines. Infinite if no number is enough. */
   readonly count: number;
   readonly reason?: Message;
   /** Default: `machine`. */
   readonly cause?: 'load';
-  /** The count bounds no other machine. */
+  /** True if the count is not a lower bound for other machines. */
   readonly isAlone?: boolean;
 }
 
 interface Counted extends Omit<Trial, 'hardware'> {
-  /** How far so many machines are beyond a limit under another reserve, as a factor. 0 where they are enough. */
+  /** Returns the factor by which `count` machines exceed a limit under another reserve, or 0 if they are enough. */
   readonly excess?: (reserve: Reserve) => number;
-  /** What the disks of all stores must have together, on any machines. */
+  /** A lower bound on the total disk size of all stores, whatever the machine. */
   readonly storeBytes?: number;
 }
 
-/** A machine, with the most that the trials say of its count. */
+/** A machine, with the best lower bound on its count that the trials have given. */
 interface Kind {
   readonly machine: CatalogueMachine;
   readonly hardware: Hardware;
   readonly key: string;
   readonly cost: number;
-  /** On one machine. */
+  /** The number of nodes on one machine. */
   readonly nodes: number;
   bound: Omit<Trial, 'hardware'>;
 }
 
-/** With more machines than these, bounds save more trials than they take. */
+/** The number of machines above which probing for bounds saves more trials than it costs. */
 const probesFrom = 16;
 
-/** The usable share of a disk differs a little with its size, so a bound from another disk counts only for this much. */
+/**
+ * The safety factor for a bound taken from another disk, because the usable share of a disk varies slightly with its
+ * size.
+ */
 const boundShare = 0.9;
 
-/** Source: TiDB documentation, tiflash-disaggregated-and-s3. */
+/** The minimum disk of a Write Node. Source: TiDB documentation, tiflash-disaggregated-and-s3. */
 const writeNodeDiskBytes = 200e9;
 
 /**
- * Tries machines in the order of the least that they can cost, and stops at the first that costs no more than that. A machine
- * needs at least as many nodes as one that has more of everything.
+ * A branch-and-bound search. It tries machines in the order of their lower bound on cost, and stops at the first
+ * whose real cost equals that bound. A machine needs at least as many nodes as a machine that has more of every
+ * resource.
  */
 export class MachineSearch {
   private readonly machines: readonly CatalogueMachine[];
   private readonly trials = new Map<string, Trial>();
   private readonly kinds: readonly Kind[];
 
-  /** `cpuShare`: how much of the usual limit of the CPUs may be used, up to 1. */
+  /** Creates the search. `cpuShare` is the fraction of the usual CPU limit that may be used, at most 1. */
   constructor(
     private readonly wish: Wish,
     private readonly arrangement: Arrangement,
     readonly role: Role,
     private readonly cpuShare: number,
   ) {
-    // Each built-in machine for TiDB has room for PD too.
+    // Each built-in TiDB machine has room for PD too. A machine of the user's catalogue must allow PD.
     const needsConsent = this.runsPd && wish.plan.catalogue.length > 0;
     const allowed = wish.machines.filter(
       (machine) => mayRun(machine, role) && (!needsConsent || mayRun(machine, 'pd')),
@@ -105,12 +109,12 @@ export class MachineSearch {
     });
   }
 
-  /** Returns what the counts of `cheapest` are for. */
+  /** Returns the reserve that `cheapest` counts for. */
   get reserve(): Reserve {
     return this.wish.reserve ?? middle;
   }
 
-  /** Returns what the fewest machines of the cheapest kind cost. */
+  /** Returns the cost of the minimum number of the cheapest machine. */
   get leastCost(): number {
     return leastCount(this.arrangement, this.role) * Math.min(...this.kinds.map(({ cost }) => cost));
   }
@@ -123,7 +127,7 @@ export class MachineSearch {
     return this.role === 'tidb' || this.role === 'pd';
   }
 
-  /** Undefined where no machine but the `banned` ones will do for less than `below`. */
+  /** Returns the cheapest choice that is not `banned` and costs less than `below`, or undefined if there is none. */
   *cheapest(
     banned: ReadonlySet<CatalogueMachine> = new Set(),
     below = Number.POSITIVE_INFINITY,
@@ -153,13 +157,19 @@ export class MachineSearch {
     }
   }
 
-  /** Returns how many of a machine a reserve takes, and their excess under another. Infinite where no number is enough. */
+  /**
+   * Returns the number of machines that a reserve needs (infinite if none is enough), and their excess under other
+   * reserves.
+   */
   sized(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'excess'>> {
     const { count, excess = () => 0 } = this.count(this.hardwareOf(machine), reserve);
     return { count, excess };
   }
 
-  /** Returns the machine, and the others that offer nothing more to a role whose disks decide no count. */
+  /**
+   * Returns the machine and, for a role whose disks do not affect the count, all others with the same cores and
+   * memory that cost no less.
+   */
   coveredBy(machine: CatalogueMachine): CatalogueMachine[] {
     if (!this.ignoresDisks || machine.available !== undefined) return [machine];
     return this.machines.filter(
@@ -170,21 +180,21 @@ export class MachineSearch {
     );
   }
 
-  /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
+  /** Records that the whole cluster needs more of a machine than the role alone did, or cannot use the machine at all. */
   correct(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
-    // A store may be refused for being too large, which says nothing of smaller ones.
+    // A store may be refused for being too large, which says nothing about smaller stores.
     this.record({ hardware, count, reason, isAlone: this.role !== 'pd' });
   }
 
-  /** Takes note that a machine with less memory is too small for all that runs on it. */
+  /** Records that a machine with less memory than `bytes` is too small for all of its processes. */
   requireMemory(bytes: number, reason: Message): void {
     for (const { hardware } of this.kinds)
       if (hardware.memoryBytes < bytes)
         this.record({ hardware, count: Number.POSITIVE_INFINITY, reason, isAlone: true });
   }
 
-  /** Why each machine but the chosen one was passed over. */
+  /** Returns why each machine except the chosen one was rejected. */
   rejections(chosen: Choice | undefined): Rejection[] {
     return this.kinds.flatMap(({ machine, bound }): Rejection[] => {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
@@ -210,7 +220,7 @@ export class MachineSearch {
     const nodes = nodesOn(this.wish, this.role, trial.hardware);
     this.trials.set(key, trial);
     for (const kind of this.kinds) {
-      // Several stores take more CPU than one, so their machine says nothing of one with fewer.
+      // Several stores use more CPU than one, so a trial bounds only machines with the same number of nodes.
       const isBound =
         !trial.isAlone &&
         trial.count > kind.bound.count &&
@@ -221,18 +231,21 @@ export class MachineSearch {
     }
   }
 
-  /** The data alone rules out most small disks, which saves describing a cluster for each. */
+  /** Raises the bounds by the size of the data. That rules out most small disks without describing a cluster for each. */
   private boundByDisks(storeBytes: number): void {
     const { places, replicas } = this.arrangement;
     for (const kind of storeBytes > 0 ? this.kinds : []) {
-      // Where each place has a copy of everything, all have the same number of stores.
+      // If each place has a copy of all data, all places have the same number of stores.
       const step = kind.nodes === 1 && places.length <= replicas ? places.length : 1;
       const count = step * Math.ceil(storeBytes / kind.hardware.diskBytes / step);
       if (count > kind.bound.count && !this.trials.has(kind.key)) kind.bound = { count };
     }
   }
 
-  /** The machine, after imagined ones that bound all machines with its disk, its cores or its memory. */
+  /**
+   * Returns the hardware to try in order: imaginary machines that bound all machines with the same disk, cores or
+   * memory, and then the machine itself.
+   */
   private toTry(machine: CatalogueMachine): Hardware[] {
     if (this.machines.length <= probesFrom) return [this.hardwareOf(machine)];
     const most = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
@@ -246,12 +259,12 @@ export class MachineSearch {
     ].map((one) => this.hardwareOf(one));
   }
 
-  /** Whether the search is for Compute Nodes. Its counts then include the Write Nodes of the arrangement. */
+  /** Returns true if the search is for Compute Nodes. Its counts then include the Write Nodes of the arrangement. */
   private get isOnS3(): boolean {
     return this.role === 'tiflash' && Boolean(this.arrangement.tiflash?.computeNodes);
   }
 
-  /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
+  /** Describes the smallest cluster with this hardware (the seed), and returns how many machines it needs. */
   private count(hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare } = this;
     if (this.isOnS3 && hardware.diskBytes < writeNodeDiskBytes) return tooSmall('disk-space');
@@ -315,13 +328,16 @@ export class MachineSearch {
 
 const middle: Reserve = (demand) => demand;
 
-/** Any size will do where the disks decide no count. Machines that differ only in their disks then share a seed. */
+/**
+ * An arbitrary disk size for roles whose disks do not affect the count. Machines that differ only in disks then share
+ * a seed.
+ */
 const seedDiskBytes = 1e12;
 
-/** By the share of the CPUs and the horizon. */
+/** A cache of counts for each seed and reserve, keyed by CPU share and horizon. */
 const countsOn = rememberedPair((_seed: Description, _reserve: Reserve) => new Map<string, Counted>());
 
-/** A fleet belongs to one seed, and so to one role. */
+/** A cache of excesses for each fleet. The key needs no role, because a fleet belongs to one seed and so to one role. */
 const excessesOf = remembered((_: Fleet) => new Map<Reserve, number>());
 
 function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'> {
@@ -329,10 +345,13 @@ function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'>
   return { count: Number.POSITIVE_INFINITY, reason };
 }
 
-/** Searches for a lower latency, for more reserve and for the safer design try the same hardware again. */
+/** A cache of seeds. The searches for lower latency, more reserve and the safer design try the same hardware again. */
 const seedsOf = remembered((_: Wish['plan']) => new Map<string, Description>());
 
-/** The fewest nodes, those of `role` on this hardware and the others on generic machines. */
+/**
+ * Describes a cluster with the minimum number of nodes: `role` on this hardware, and the other roles on generic
+ * machines.
+ */
 function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware: Hardware) {
   const choice = (own: Role): Choice => ({
     machine: {
@@ -351,8 +370,8 @@ function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond 
 }
 
 /**
- * Returns the arrangement with the Write Nodes that the writes need on the machine with the fewest cores. The search does not vary
- * their number, so it is that of the high end, which holds in most futures.
+ * Returns the arrangement with as many Write Nodes as the writes need on the machine with the fewest cores. The
+ * search does not vary this number, so it is counted for the high estimate, which covers most futures.
  */
 export function withWriteNodes(wish: Wish, arrangement: Arrangement): Arrangement {
   const { tiflash } = arrangement;

@@ -1,4 +1,7 @@
-/** The cheapest new cluster for a wish: the proposers suggest, and the other commands accept. */
+/**
+ * Finds the cheapest new cluster for a wish. Proposers suggest candidates, and the checks of the other commands
+ * accept or refuse them.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -75,10 +78,13 @@ const measuredKeys = [
   'tiflashNetwork',
 ] as const;
 
-/** Each refusal of a whole cluster corrects one machine. A wish that takes more has another cause. */
+/**
+ * The most refusals in one search. Each refusal corrects one machine, so a wish that needs more fails for another
+ * reason.
+ */
 const refusalsMost = 24;
 
-/** What a wish asks for that a new cluster cannot be designed for. */
+/** Returns why no new cluster can be designed for the wish, or undefined if the wish is valid. */
 export function newClusterProblem(wish: Wish): Message | undefined {
   const { plan, problemAt } = wish;
   if (spreadLevel(wish) === undefined) {
@@ -100,7 +106,7 @@ export function newClusterProblem(wish: Wish): Message | undefined {
   return problemAt(({ sites }) => sites[at]?.at, message(messages.twice, { zone: twice.zone }));
 }
 
-/** `copies`: the numbers of replicas to try. */
+/** Searches for the cheapest new cluster. `copies` lists the numbers of replicas to try. */
 export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Steps<Attempt> {
   const open: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
   for (const arrangement of arrangementsOf(wish, copies)) {
@@ -139,7 +145,7 @@ export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]
   }
 }
 
-/** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
+/** Feeds the refusal of a whole cluster back into the searches. Returns false if no other machine or count would help. */
 function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
   const { nodes, places, isPdShared } = candidate;
   const { role, memoryBytes, needsStores, short = [], reason } = refused;
@@ -149,7 +155,7 @@ function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refuse
       counts.set(component, Math.ceil(count.mid / nodesOn(wish, component, nodes.tikv.machine)));
   if (role !== undefined) counts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
   if (needsStores) {
-    // One more in each place; in a large cluster, 5 %.
+    // Add one store in each place, or 5 % in a large cluster.
     const each = Math.ceil(nodes.tikv.count / places.length);
     counts.set('tikv', places.length * (each + Math.ceil(each / 20)));
   }

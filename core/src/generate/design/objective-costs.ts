@@ -1,4 +1,4 @@
-/** What each objective costs: the cheapest design against the cheapest without it. */
+/** Computes the cost of each objective, by comparing the cheapest design with the cheapest design without that objective. */
 
 import { cents, costIn } from '../../answers/size/bill';
 import { sum } from '../../base/collections/sum';
@@ -22,17 +22,17 @@ const messages = {
   larger: tr('other machines'),
 };
 
-/** One for each objective that the plan names. An objective is left out if no design is found without it. */
+/** Returns one cost for each objective in the plan. An objective is left out if no design is found without it. */
 export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps<ObjectiveCost[]> {
   const costs: ObjectiveCost[] = [];
   const level = levelOf(wish);
   for (const objective of ['survive', 'p99', 'rto', 'restore'] as const) {
     if (wish.plan.objectives[objective] === undefined || (objective === 'survive' && level === 'none'))
       continue;
-    // A plan that names no level survives a host.
+    // A plan that names no level must survive a host, so the level is lowered instead of removed.
     const rest = objective === 'survive' ? (level === 'host' ? 'none' : 'host') : undefined;
     const other = changed(wish, { [`objectives.${objective}`]: rest });
-    // Only a simulation tells whether an rto is met.
+    // Only a simulation shows whether an rto is met.
     const without = (yield* search({ ...other, isTrial: other.plan.objectives.rto === undefined })).found;
     if (without !== undefined) costs.push(costOf(wish, objective, found.design, without.design));
   }
@@ -57,7 +57,7 @@ function costOf(
   });
   const machinesOf = ({ nodes: own }: Found['design'], component: Component) =>
     own.flatMap((one) => (one.component === component ? one.machine : [])).join();
-  // Counts of unlike machines cannot be subtracted.
+  // Counts of different machines cannot be subtracted.
   const isAlike = (component: Component) => machinesOf(design, component) === machinesOf(without, component);
   const parts = [
     ...nodes.flatMap(({ component, count }) =>

@@ -1,4 +1,4 @@
-/** The verdict on the recommended design, and what a design risks. */
+/** Builds the verdict on the recommended design, and lists the risks of a design. */
 
 import { holdsOf, shortagesOf } from '../../answers/size/futures';
 import { groupBy } from '../../base/collections/maps';
@@ -36,12 +36,12 @@ const messages = {
   known: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
 };
 
-/** A limit that the design passes and that more nodes do not lift, such as PD's for Regions. */
+/** Returns true for a finding about a limit that more nodes do not raise, such as PD's limit on Regions. */
 export function isAboutLoad({ code }: Finding): boolean {
   return code === 'resources/region-heartbeats';
 }
 
-/** Why a design is not sound. Empty where it is. */
+/** Returns why a design is not sound: unsuitable machines, or a low chance of lasting. Empty if the design is sound. */
 export function risksOf(wish: Wish, found: Found): Message[] {
   const { horizon } = wish.options;
   const holds = holdsOf(found.cluster, horizon);
@@ -59,7 +59,7 @@ export function risksOf(wish: Wish, found: Found): Message[] {
   ];
 }
 
-/** What else keeps the answer from being `ok`. */
+/** Returns the reasons, other than the risks, why the answer is not `ok`. */
 export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Message[] {
   return [
     ...(outcome.status === 'ok'
@@ -71,13 +71,16 @@ export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Messa
   ];
 }
 
-/** The design and its cost in a sentence. */
+/** Returns one sentence on the design and its cost. */
 export function sentenceOf(wish: Wish, { design }: Found): Message {
   const cost = costMessage(design.costPerMonth, design.costUnit);
   return message(messages.summary, { headline: headlinesOf(design, wish)[0], cost });
 }
 
-/** The conditions of `size` on the design, and the design's own. The headline names the design, unless that is not sound. */
+/**
+ * Returns the verdict from the conditions of `size` and those of the design. The headline describes the design,
+ * unless it is not sound.
+ */
 export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   const { size, cluster, findings, design } = found;
   const { language, from, horizon, onlyCheapest } = wish.options;
@@ -119,13 +122,13 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   return rendered(verdictOf(checks, headlines), language);
 }
 
-/** Returns the design in ever fewer words. */
+/** Returns headlines for the design, from the longest to the shortest. */
 function headlinesOf(
   { nodes: all, survives: level }: Found['design'],
   { options }: Wish,
 ): [Message, ...Message[]] {
   const isGrown = options.from !== undefined;
-  // The table has the companions. Monitoring survives no failure.
+  // Companions are left to the table. Monitoring would not survive a failure, so the headline must not claim that.
   const added = all.filter((one) => one.added > 0 && (isGrown || !isCompanion(one.component)));
   const nodes = listOf(
     [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(

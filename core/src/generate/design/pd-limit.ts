@@ -1,4 +1,4 @@
-/** What one PD leader cannot carry, however large its machine is. */
+/** Checks the limits of a single PD leader that no larger machine raises. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
@@ -13,10 +13,10 @@ const messages = {
   regionSize: tr('With `coprocessor.region-split-size` at {size}, the Regions stay below a million.'),
 };
 
-/** Bytes. Larger Regions take too long to move to be advised. */
+/** The Region sizes that may be advised, in bytes. Larger Regions take too long to move. */
 const regionSizes = [0.25, 0.5, 1, 2, 4, 8].map((gib) => gib * 1024 ** 3);
 
-/** The smallest Regions that are few enough for PD. Empty where no size gives that. */
+/** Advises the smallest Region size that keeps the number of Regions within PD's limit. Empty if no size does. */
 export function largerRegions({ sheet }: Demand): Message[] {
   const size = regionSizes.find((bytes) => {
     const tried = sheet.with([['region_size', { value: exactly(bytes), source: sources.assumption }]]);
@@ -25,7 +25,7 @@ export function largerRegions({ sheet }: Demand): Message[] {
   return size === undefined ? [] : [message(messages.regionSize, { size: printBytes(size, 'binary') })];
 }
 
-/** Undefined where PD gives enough timestamps in that month, by the middle figures. */
+/** Returns a message if the middle estimate for `month` needs more timestamps than PD can issue, otherwise undefined. */
 export function beyondPd({ works, subject }: Demand, month: number): Message | undefined {
   const work = works.find(({ resource }) => resource === 'timestamps');
   const use = work === undefined ? 0 : work.amount({ month, end: 'mid' }, subject.stores) / work.limit;

@@ -1,19 +1,19 @@
-/** A plan as new text, with some keys changed. */
+/** Rewrites a plan as new text, with some keys changed. */
 
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { stringText } from '../../base/text/edit/render';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, asScalar, entries } from '../../base/text/tree/walk';
 
-/** The YAML of the new values, by `section` or `section.key`. Undefined removes a key. */
+/** The YAML of the new values, keyed by `section` or `section.key`. Undefined removes a key. */
 export type PlanChanges = Readonly<Record<string, string | undefined>>;
 
-/** One line for each key of a section. Comments are lost. */
+/** Returns the lines of the changed plan, one for each key of a section. Comments are lost. */
 export function planLines(root: MapNode | undefined, changes: PlanChanges): string[] {
   const sections = new Map<string, string | Map<string, string>>();
   for (const { key, value } of filled(root)) {
     if (Object.hasOwn(changes, key.text)) {
-      // It keeps its place. A catalogue is long, and not worth copying first.
+      // A placeholder keeps the key's position. Copying the old value would be wasted work for a long catalogue.
       sections.set(key.text, '');
       continue;
     }

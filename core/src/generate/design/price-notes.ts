@@ -1,4 +1,4 @@
-/** What an answer says about the prices of a built-in catalogue. */
+/** Words the notes about the prices of a built-in catalogue. */
 
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
@@ -18,7 +18,7 @@ const messages = {
   local: tr('An instance loses the data on its local disk when it is stopped.'),
 };
 
-/** The source, terms and date of each kind of price that the user did not give. */
+/** Returns the source, terms and date of each kind of price that the user did not give. */
 export function priceSourcesOf(wish: Wish): PriceSource[] {
   if (!isOnAws(wish)) return [];
   const format = formatIn(wish.options.language);
@@ -29,13 +29,13 @@ export function priceSourcesOf(wish: Wish): PriceSource[] {
   }));
 }
 
-/** The same as comments for the written plan, whose prices outlive the answer. */
+/** Returns the price sources as comments for the written plan, because the plan's prices are read long after the answer. */
 export function priceComments(wish: Wish): string[] {
   const format = formatIn(wish.options.language);
   return priceSourcesOf(wish).map((one) => `# ${format(priceSourceText, { ...one })}`);
 }
 
-/** What a buyer of these machines must know. */
+/** Returns what a buyer should know about the AWS machines of a design. */
 export function catalogueNotes(wish: Wish, { nodes }: Pick<Design, 'nodes'>): Message[] {
   if (!isOnAws(wish)) return [];
   const isLocal = nodes.some(({ component, machine }) => component === 'tikv' && machine in awsInstances);

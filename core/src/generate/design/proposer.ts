@@ -1,4 +1,4 @@
-/** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
+/** Proposes the cheapest machines for all roles of one arrangement, within the available stock and the latency objective. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { serviceLines, totalOf } from '../../answers/size/bill';
@@ -35,11 +35,11 @@ const messages = {
 
 export interface Proposal {
   readonly candidate: Candidate;
-  /** In the month of the horizon, with traffic, S3 and backups. */
+  /** The cost in the last month of the horizon, including traffic, S3 and backups. */
   readonly cost: number;
 }
 
-/** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
+/** To lower the latency, the CPU limit is reduced in steps of one twentieth, down to one tenth. */
 const [stepsInAll, stepsMost] = [20, 18];
 
 type Banned = Readonly<Partial<Record<Role, readonly CatalogueMachine[]>>>;
@@ -62,7 +62,7 @@ export class Proposer {
     this.roles = rolesOf(arrangement);
   }
 
-  /** The cheapest candidate that is not known to fail, or why there is none. */
+  /** Returns the cheapest candidate that is not known to fail, or the reason why there is none. */
   *propose(): Steps<Proposal | Rejection> {
     const { wish, what } = this;
     const first = yield* this.cheapest(0);
@@ -92,7 +92,7 @@ export class Proposer {
     return { candidate, cost: machineCost(wish, candidate) + totalOf(services) };
   }
 
-  /** The search behind the last proposal. */
+  /** Returns the search for a role, by default the one behind the last proposal. */
   searchOf(role: Role, step = this.step): MachineSearch {
     const share = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInAll : 1;
     return cached(
@@ -102,7 +102,10 @@ export class Proposer {
     );
   }
 
-  /** Returns the cheapest machines at a `step` of the CPUs' limit. Where roles together exceed a stock, one takes another machine. */
+  /**
+   * Returns the cheapest machines at a `step` of the CPU limit. If several roles together exceed a machine's stock,
+   * one role takes another machine.
+   */
   *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
     const found = yield* this.choices(step, banned);
@@ -123,7 +126,7 @@ export class Proposer {
     return candidate;
   }
 
-  /** One for each role, where it has one. */
+  /** Returns the choice for each role, in the order of `roles`. A choice is undefined if no machine suits the role. */
   private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
     const { odds, tradesTidb } = this.wish;
     const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);

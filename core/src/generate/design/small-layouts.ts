@@ -1,4 +1,4 @@
-/** Cheaper layouts for a workload that leaves the smallest production cluster nearly idle. Each is tried before it is offered. */
+/** Offers cheaper layouts if the workload leaves the smallest production cluster nearly idle. Each layout is tried first. */
 
 import { serviceLines, totalOf } from '../../answers/size/bill';
 import { holdsAtLeast } from '../../answers/size/futures';
@@ -23,7 +23,7 @@ const messages = {
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
 };
 
-/** Returns the offers. There are none where the load decides any count of the recommended design. */
+/** Returns the offers. There are none if the load raises any count of the recommended design above its minimum. */
 export function* smallLayouts(wish: Wish, { candidate, design }: Found): Steps<Message[]> {
   const isLeast =
     candidate && choicesOf(candidate).every(({ role, count }) => count <= leastCount(candidate, role));

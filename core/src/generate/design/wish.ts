@@ -1,4 +1,7 @@
-/** What a design must do: a plan, with the flags that stand in for its keys. */
+/**
+ * Reads a wish, which is everything that a design must meet: a plan, the flags that override its keys, and the
+ * machines to choose from.
+ */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import type { Finding } from '../../base/findings/finding';
@@ -44,42 +47,45 @@ export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] 
 export interface DesignOptions {
   readonly language: Language;
   readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
-  /** Keys that an editor's form changes in the plan. `answerPlan` has checked them. */
+  /** The keys that an editor's form changes in the plan. `answerPlan` has checked them. */
   readonly changes?: PlanChanges;
   /** Default: `tiup`. */
   readonly platform?: Platform | undefined;
-  /** Of the topology of a new cluster. Default: `topology.yaml`. */
+  /** The file name of a new cluster's topology. Default: `topology.yaml`. */
   readonly name?: string;
-  /** Months. Default: 12. */
+  /** The months that the design must last. Default: 12. */
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
-  /** Answers for the cheapest design by the middle figures alone. The other designs take most of the time. */
+  /** True to return only the cheapest design by the middle estimates. The other designs take most of the time. */
   readonly onlyCheapest?: boolean;
 }
 
-/** What a machine may be good for, the best first. */
+/** The uses that a machine may be fit for, best first. */
 export const grades = ['production', 'tests', 'any'] as const;
 export type Grade = (typeof grades)[number];
 
 export interface Wish {
   readonly plan: Plan;
   readonly machines: readonly CatalogueMachine[];
-  /** With the defaults filled in. */
+  /** The options, with the defaults filled in. */
   readonly options: DesignOptions & { readonly horizon: number; readonly platform: Platform };
-  /** Changes the demand that nodes are counted for. Default: its middle figures. */
+  /** The change to the demand that nodes are counted for. By default, the middle estimates are used. */
   readonly reserve?: Reserve;
-  /** How many futures a new cluster may miss, with all resources together. `reserve` then has the same for each alone. */
+  /**
+   * How many futures a new cluster may miss over all resources. `reserve` then allows that number for each single
+   * resource.
+   */
   readonly odds?: Odds;
-  /** TiDB may get another count than its own load asks for, where that keeps the odds for less. */
+  /** True if TiDB's count may differ from what its own load needs, to meet the odds at a lower cost. */
   readonly tradesTidb?: boolean;
-  /** The least that a new cluster's machines must be good for. Default: any will do. */
+  /** The lowest grade that a new cluster's machines may have. By default, any machine is allowed. */
   readonly grade?: Grade;
-  /** The design is only compared with others, so its failures are neither examined nor simulated. */
+  /** True if the design is only compared with others, so its failures are neither examined nor simulated. */
   readonly isTrial?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
   readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
-  /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */
+  /** Prefixes a problem with the position of a key in the user's file. A key that came from a flag has no position. */
   readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
 }
 
@@ -94,7 +100,7 @@ const messages = {
   budget: tr('A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.'),
 };
 
-/** Refuses a plan or a flag with an error: a design for half of a plan would be for another cluster. */
+/** Reads the wish. Refuses a plan or a flag with an error, because a design for part of a plan would be wrong. */
 export function readWish(file: InputFile | undefined, options: DesignOptions): Result<Wish> {
   const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
   if (readParsed(parsed).clusters.length > 0)
@@ -119,7 +125,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   for (const [flag, text] of Object.entries(options.flags ?? {})) {
     const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
     if (text === undefined || key === undefined) continue;
-    // `new` calls it so.
+    // `new` uses the word `nothing` for `none`.
     const value = flag === 'survive' && text === 'nothing' ? 'none' : text.trim();
     changes[key] = /^\w[\w ./%]*$/.test(value) ? value : doubleQuoted(value);
     const wrong = reread(own.plan, changes).findings.find(isError);
@@ -141,7 +147,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
     : { ok: false, problem: problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget)) };
 }
 
-/** The wish with other keys in its plan. Its machines stay. */
+/** Returns the wish with changed keys in its plan. Its machines stay the same. */
 export function changed(wish: Wish, changes: PlanChanges): Wish {
   const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
   return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
@@ -153,7 +159,7 @@ export function forTests(wish: Wish): Wish {
   return { ...own, machines: builtInMachines(own.plan) };
 }
 
-/** A test cluster may take the small machines too. */
+/** Returns the built-in machines for a plan. A test cluster may also use the small ones. */
 function builtInMachines(plan: Plan): CatalogueMachine[] {
   const [usual, small] = isOnAws({ plan })
     ? [awsCatalogue, awsTestMachines]
@@ -169,7 +175,10 @@ export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
   return plan.catalogueName?.value === 'aws';
 }
 
-/** Adds the catalogue's prices that the cluster needs and the plan lacks. With `--from`, `wishFor` first adds today's. */
+/**
+ * Adds the catalogue's prices that the cluster needs and the plan lacks. With `--from`, `wishFor` first adds today's
+ * prices.
+ */
 function withListPrices(wish: Wish): Wish {
   if (!isOnAws(wish)) return wish;
   const { plan, options } = wish;
@@ -186,18 +195,18 @@ export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {
   return machines.some(({ price }) => price !== undefined);
 }
 
-/** The failure that a design must survive. */
+/** Returns the failure that a design must survive. */
 export function survivalOf({ plan }: Pick<Wish, 'plan'>): SurviveLevel {
   return plan.objectives.survive ?? unstatedSurvival.machines;
 }
 
-/** The level of that failure in lower case, without the prefix that Kubernetes has. */
+/** Returns the level that a design must survive, in lower case and without the Kubernetes prefix. */
 export function levelOf(wish: Wish): string {
   return levelWord(survivalOf(wish).value).toLowerCase();
 }
 
 function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {
-  // A list of machines is long, and no other key depends on it.
+  // The list of machines is long, and no other key depends on it, so it is not parsed again.
   const keepsList = catalogue.length > 0 && !('catalogue' in changes);
   const lines = planLines(root, keepsList ? { ...changes, catalogue: undefined } : changes);
   const read = readPlan(parseFile(path, `${lines.join('\n')}\n`));

@@ -1,4 +1,4 @@
-/** The questions that lead from a workload to a plan for `design`. */
+/** Asks the questions that lead from a workload to a plan for `design`. */
 
 import { tr } from '../../base/messages/message';
 import { quantityText } from '../../input/formats/plan/edit';
@@ -13,9 +13,9 @@ import { dataQuestion, growthQuestion, growthText, platformQuestion, qpsQuestion
 
 export type WizardStep =
   | { readonly question: Question }
-  /** For somebody who knows the number of machines. */
+  /** The finished files, for a user who knows the number of machines. */
   | { readonly files: NewFiles }
-  /** What to design. `plan` is its text, absent where the user has a plan. */
+  /** What to design. `plan` is the text of the new plan, and is absent if the user already has a plan. */
   | { readonly wish: { readonly platform: Platform; readonly plan?: string } };
 
 const rows: readonly KeyQuestion[] = [
@@ -50,8 +50,8 @@ const rows: readonly KeyQuestion[] = [
 ];
 
 /**
- * The first question whose answer is missing or wrong, or what the answers come to. `answers` go by the ids of the questions.
- * With `hasPlan`, only the platform is asked for.
+ * Returns the first question whose answer is missing or invalid, or else the result. `answers` is keyed by question
+ * id. With `hasPlan`, only the platform is asked for.
  */
 export function askWorkload(
   answers: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-/** A second import: adds new output to the files of an earlier one, and keeps what the user has written in them. */
+/** Adds new output to the files of an earlier import, and keeps what the user has written in them. */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -33,13 +33,16 @@ const messages = {
 const keptNamedMost = 5;
 const importMark = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
 
-/** `isUnrelated`: the output does not belong to those files, and may be imported by itself. */
+/**
+ * The result of an addition. `isUnrelated` means that the output does not belong to the earlier files, and may be
+ * imported alone.
+ */
 export type Addition = Result<Imported> & { readonly isUnrelated?: true };
 
 /**
- * The files that change when `files` are added to an earlier import. New nodes, labels, settings and tables are added, and a
- * dump replaces the older one of its kind. A value that the user has changed stays, with a warning. No node is removed.
- * The result describes the whole cluster, and what it still misses.
+ * Returns the files that change when `files` are added to an earlier import. New nodes, labels, settings and tables
+ * are added, and a dump replaces the older dump of its kind. A value that the user has changed stays, with a warning.
+ * No node is removed. The result describes the whole cluster, and what is still missing.
  */
 export function addToImport(
   folder: EarlierImport,
@@ -113,7 +116,7 @@ export function addToImport(
   };
 }
 
-/** The user may have renamed the topology. */
+/** Returns the path of an imported file in the user's folder, in which the topology may have been renamed. */
 function ownPath(name: string, { topology }: EarlierImport): string {
   if (name === 'topology.yaml') return topology;
   return name === 'topology.plan.yaml' ? planPath(topology) : name;
@@ -124,7 +127,10 @@ function textIn(imported: Imported | undefined, name: string): string {
   return typeof text === 'string' ? text : [...text].join('');
 }
 
-/** The output has nodes of a component that the topology has too, and none is the same. */
+/**
+ * Returns true if the output has nodes of components that the topology also has, but none of these nodes is in the
+ * topology.
+ */
 function isOtherCluster({ cluster }: Earlier, news: readonly Inventory[]): boolean {
   if (cluster === undefined) return false;
   const roles = new Set(cluster.instances.map(({ role }) => role));
@@ -133,11 +139,14 @@ function isOtherCluster({ cluster }: Earlier, news: readonly Inventory[]): boole
   return nodes.length > 0 && !nodes.some(instanceFinder(cluster, nodes));
 }
 
-/** What the new output does not replace. PD's settings come in parts, so they are merged. */
+/**
+ * Returns the parts of the earlier import that the new output does not replace. PD's settings come in parts, so they
+ * are kept for merging.
+ */
 function stillValid({ cluster, nodes: part, dumps }: Earlier, news: readonly Inventory[]): Inventory[] {
   const listed = news.flatMap((one) => one.nodes ?? []);
   const finder = cluster && instanceFinder(cluster, listed);
-  // A dump ends no state that TiUP or Kubernetes has shown, because PD may notice a failure later.
+  // A dump does not clear a state that TiUP or Kubernetes has shown, because PD may notice a failure later.
   const seen = new Set(listed.flatMap((node) => (node.state && finder?.(node)?.id) ?? []));
   const hasLeader = listed.some(({ isLeader }) => isLeader);
   const nodes = part.nodes?.map(({ state, isLeader, ...node }) => ({
@@ -162,19 +171,22 @@ const rules: MergeRules = {
     const value = (key: string) => textAt(item, key);
     const section = serverSections.find(({ name }) => name === path);
     if (section === undefined) return [value('name')?.toLowerCase() ?? ''];
-    // An import may have guessed one of the two ports by which a TiFlash is known.
+    // An import may have guessed one of the two ports that identify a TiFlash.
     const keys = [section.mainPort ?? 'port', ...(section.role === 'tiflash' ? ['flash_service_port'] : [])];
     const usual = (key: string) => section.fields.find(({ name }) => name === key)?.fallback;
     return keys.map((key) => `${value('host')?.toLowerCase()} ${value(key) ?? usual(key)}`);
   },
   pairOf: (map, key, path) => {
-    // A plan has one size of the data.
+    // A plan gives the size of the data in only one key, so all size keys count as the same key.
     const keys = path === 'workload' && sizeKeys.includes(key) ? sizeKeys : [key];
     return keys.flatMap((one) => findPath(map, one)?.pair ?? [])[0];
   },
 };
 
-/** A manifest has a document for each TidbCluster. Undefined if the edited text is no valid YAML. */
+/**
+ * Merges a YAML file document by document; a manifest has one for each TidbCluster. Returns undefined if the edited
+ * text is invalid.
+ */
 function mergeDocuments(
   path: string,
   edited: string,
@@ -207,7 +219,10 @@ function mergeDocuments(
   return added.reduce((all, one) => `${all.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`, text);
 }
 
-/** Policies have one statement a line. Of those that set a table's TiFlash replicas, only the last one holds. */
+/**
+ * Appends the new statements of `text`, one on each line. Only the last statement that sets a table's TiFlash
+ * replicas counts as present.
+ */
 function withNewLines(edited: string, text: string): string {
   const last = new Map(edited.split(/\r?\n/).map((line) => [line.split(' SET TIFLASH REPLICA ')[0], line]));
   const known = new Set(last.values());

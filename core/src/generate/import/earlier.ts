@@ -1,4 +1,4 @@
-/** The files of an earlier import, read back as what its sources said. */
+/** Reads the files of an earlier import back into the inventories that its sources gave. */
 
 import { tr } from '../../base/messages/message';
 import { asMap, textAt } from '../../base/text/tree/walk';
@@ -14,33 +14,33 @@ import { dumpPath } from './from-dumps';
 import { policiesPath } from './policies-file';
 
 export interface EarlierImport {
-  /** The name of its topology, which need not exist: `topology.yaml`. */
+  /** The file name of the topology, such as `topology.yaml`. The file need not exist. */
   readonly topology: string;
-  /** By their paths in its folder: the topology, its plan, the policies and the dumps in `state`. */
+  /** The topology, its plan, the policies and the dumps in `state`, with paths relative to the import's folder. */
   readonly files: readonly InputFile[];
 }
 
 export interface Earlier {
   readonly cluster: Cluster | undefined;
-  /** Only who the nodes are, and their states. All else in the topology may be the user's own. */
+  /** Only the identities and states of the nodes. Everything else in the topology may have been written by the user. */
   readonly nodes: Inventory;
   readonly dumps: readonly ImportedDump[];
-  /** What the files say besides. It only decides what is still missing. */
+  /** The other facts in the files. They only decide what is reported as still missing. */
   readonly rest: Inventory;
 }
 
-/** The paths that the files of an import can have, beside a topology of this name. */
+/** Returns the paths that the files of an import can have, beside a topology of this name. */
 export function importedPaths(topology: string): string[] {
   const dumps = neighboursOf(topology, []).flatMap(({ name }) => (isDumpName(name) ? name : []));
   return [topology, planPath(topology), policiesPath, dumpPath('regions'), ...dumps];
 }
 
-/** The cluster of a topology's text, without a plan or dumps. */
+/** Returns the cluster in a topology's text, without a plan or dumps. */
 export function clusterOf(text: string | undefined): Cluster | undefined {
   return text === undefined ? undefined : openWorkspace([{ path: 'topology.yaml', text }]).clusters[0];
 }
 
-/** Dumps that cannot be read are left out, and so are the Regions, which name no node. */
+/** Reads an earlier import. Skips unreadable dumps, and the dump of the Regions, which names no node. */
 export function readEarlier({ topology, files }: EarlierImport): Earlier {
   const cluster = clusterOf(files.find(({ path }) => path === topology)?.text);
   const plan = openWorkspace(files.filter(({ path }) => path === planPath(topology))).files[0]?.read.plan;
@@ -78,7 +78,7 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
   };
 }
 
-/** PD and SQL know a TiFlash by its service port. */
+/** Returns the service port of a TiFlash, because PD and SQL identify the node by it. */
 function portsOf({ role, host, node }: Instance): Pick<ImportedNode, 'ports'> {
   if (role !== 'tiflash' || host === undefined) return {};
   return {
@@ -109,7 +109,7 @@ function tableOf({ name, rows, row, primary, indexes }: Table) {
     name: name.value,
     ...(rows && { rows: rows.value.mid }),
     ...(row && { rowBytes: row.value.mid }),
-    // A plan leaves out `indexes: 0`.
+    // A plan omits `indexes: 0`.
     ...((primary ?? indexes) && { indexes: indexes?.value ?? 0 }),
   };
 }

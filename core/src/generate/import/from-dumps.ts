@@ -1,4 +1,4 @@
-/** The nodes, the version and the settings that PD's dumps name. */
+/** Extracts the nodes, the version and the settings from PD's dumps. */
 
 import { atLeast } from '../../base/facts/versions';
 import type { Message } from '../../base/messages/message';
@@ -21,20 +21,20 @@ const names: Readonly<Record<DumpKind, string>> = {
   'grant-leader': 'grant-leader',
 };
 
-/** Where `--state` and the commands look for it. */
+/** Returns the path at which `--state` and the commands look for a dump of this kind. */
 export function dumpPath(kind: DumpKind): string {
   return `state/${names[kind]}.json`;
 }
 
 export interface Dumped extends Inventory {
   readonly config?: MapNode;
-  /** TiFlash holds Regions, which it gets only by placement rules. */
+  /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules?: true;
-  /** Why the dump cannot be used. */
+  /** The reason why the dump cannot be used. */
   readonly problem?: Message;
 }
 
-/** A list of Regions names no node, and is not read. */
+/** Returns the facts in one dump. A list of Regions names no node, and is not read. */
 export function fromDump({ kind, text }: ImportedDump): Dumped {
   if (kind === 'regions' || typeof text !== 'string') return {};
   const { contents, findings } = readDump(dumpPath(kind), text);
@@ -87,7 +87,7 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
   };
 }
 
-/** PD's cluster version is that of its oldest store. */
+/** Returns the oldest of the versions, because PD's cluster version is that of its oldest store. */
 function versionOf(texts: readonly (string | undefined)[]): Pick<Inventory, 'version'> {
   const [oldest] = texts
     .flatMap((text) => /^v?([1-9]\d*\.\d+\.\d+)/.exec(text ?? '')?.[1] ?? [])

@@ -1,4 +1,4 @@
-/** `import`: from pasted output, a schema or a running cluster to a topology, its plan and its state. */
+/** Implements `import`: turns pasted output, a schema or a running cluster into a topology, its plan and its state. */
 
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
@@ -54,22 +54,25 @@ const messages = {
 
 export interface ImportOptions {
   readonly language: Language;
-  /** What was read from a running cluster. It outranks the files. */
+  /** The facts that were read from a running cluster. They take priority over the files. */
   readonly parts?: readonly Inventory[];
-  /** What an earlier import has found. The files outrank it. */
+  /** The facts of an earlier import. The files take priority over them. */
   readonly earlier?: readonly Inventory[];
-  /** The names of their sources, and the day, for comments in the plan. */
+  /** The names of the sources of `parts`. They and the date `today` are written into comments in the plan. */
   readonly sources?: readonly string[];
   readonly today?: string | undefined;
 }
 
 export interface Imported {
   readonly result: ImportResult;
-  /** By their paths in one folder. */
+  /** The written files, with paths relative to one folder. */
   readonly files: readonly { readonly path: string; readonly text: ImportedDump['text'] }[];
 }
 
-/** Refuses a file of no known kind and one that breaks off: half of a cluster would give wrong answers. */
+/**
+ * Imports the files. Refuses a file that is truncated or of no known kind, because a partial cluster would give wrong
+ * answers.
+ */
 export function importFiles(files: readonly InputFile[], options: ImportOptions): Result<Imported> {
   const { language, today } = options;
   const parts: Dumped[] = [];
@@ -211,10 +214,10 @@ function resultOf(
   };
 }
 
-/** Enough to tell a topology by. */
+/** The number of characters that is enough to recognise a topology. */
 const headLength = 65_536;
 
-/** Undefined where the file is nothing that Regionwise knows. */
+/** Returns why a known kind of file is not imported, or undefined if Regionwise does not recognise the file. */
 function whyNotImported({ path, text }: InputFile): Message | undefined {
   const head = text.slice(0, headLength);
   const { kind } = analyseFile(path, head).read;

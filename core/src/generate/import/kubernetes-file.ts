@@ -1,4 +1,4 @@
-/** The TidbClusters of imported Pods. */
+/** Writes the TidbCluster manifests for imported Pods. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
@@ -20,7 +20,7 @@ interface TidbCluster extends PodOwner {
   readonly pods: readonly ImportedNode[];
 }
 
-/** One document for each TidbCluster. The others join the first, which has PD if any has. */
+/** Returns one document for each TidbCluster. The first is the one with PD, if there is any, and the others join it. */
 export function kubernetesFile(found: Found, language: Language): string {
   const nodes = found.nodes.filter(
     (node) => !isGone(node) && components.some((role) => role === node.component),
@@ -29,7 +29,7 @@ export function kubernetesFile(found: Found, language: Language): string {
   const first = owned('pd') ??
     owned('tikv') ??
     owned('tidb') ?? { name: 'tidb', namespace: found.namespace ?? '' };
-  // A process outside Kubernetes is listed with the first.
+  // A process outside Kubernetes is listed with the first TidbCluster.
   const groups = groupBy(nodes, ({ owner = first }) => ownerName(owner));
   const base = { ...first, pods: groups.get(ownerName(first)) ?? [] };
   const parts = [...groups.values()]
@@ -55,7 +55,7 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
       component === 'pd' && settings.length > 0 && joins === undefined
         ? ['    config: |', '      [replication]', ...settings]
         : ['    config: {}'];
-    // With both components, the manifest is a whole cluster and not a patch.
+    // With both `pd` and `tikv`, the manifest is read as a whole cluster and not as a patch.
     const isNeeded = joins === undefined && (component === 'pd' || component === 'tikv');
     return replicas === 0 && !isNeeded
       ? []
@@ -84,7 +84,10 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
   ];
 }
 
-/** Lists the Pods where their number does not give their names: after a gap, or under TiDB Operator 2. */
+/**
+ * Returns an annotation that lists the Pods if their names do not follow from their count: after a gap, or under TiDB
+ * Operator 2.
+ */
 function namingLines({ name, pods }: TidbCluster, role: string): string[] {
   const ids = pods.flatMap(({ component, address }) => (component === role ? address : []));
   const usual = new Set(podNames(name, role, ids.length));
@@ -93,7 +96,7 @@ function namingLines({ name, pods }: TidbCluster, role: string): string[] {
     : [`    ${podsAnnotation(role)}: ${stringText(ids.join(', '))}`];
 }
 
-/** The largest, where PD has told the capacities. */
+/** Returns the storage request of a role: the largest capacity that PD reported, if any. */
 function volumeLines(pods: readonly ImportedNode[], role: string): string[] {
   const bytes = Math.round(
     Math.max(0, ...pods.map(({ component, diskBytes = 0 }) => (component === role ? diskBytes : 0))),

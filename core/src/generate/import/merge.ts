@@ -1,4 +1,4 @@
-/** One cluster from all that the sources say of it. */
+/** Merges the facts from all sources into one cluster. */
 
 import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
@@ -27,7 +27,7 @@ export interface Found
   readonly nodes: readonly ImportedNode[];
   readonly tables: readonly ImportedTable[];
   readonly schema: Schema;
-  /** One of each kind. */
+  /** At most one dump of each kind. */
   readonly dumps: readonly ImportedDump[];
   readonly measured: readonly Measurement[];
   /** PD's settings. */
@@ -35,10 +35,10 @@ export interface Found
   readonly hasTiflashRules: boolean;
 }
 
-/** TiUP names a TiFlash by the first port, PD and SQL by the second. */
+/** TiFlash's default ports. TiUP identifies a TiFlash by `tcp`, and PD and SQL by `service`. */
 export const tiflashPorts = { tcp: 9000, service: 3930 };
 
-/** Where sources differ, the first outranks the later. */
+/** Merges the parts. If two sources differ, the earlier one wins. */
 export function merge(parts: readonly Dumped[], schema: Schema): Found {
   const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);
@@ -70,7 +70,7 @@ export function merge(parts: readonly Dumped[], schema: Schema): Found {
   });
 }
 
-/** The host and port of an address, without the brackets of IPv6. A Pod's name has no port. */
+/** Splits an address into its host, without IPv6 brackets, and its port. A Pod's name has no port. */
 export function hostAndPort(address: string): { readonly host: string; readonly port: number | undefined } {
   const [, host = address, port] = /^(.+):(\d+)$/.exec(address) ?? [];
   return { host: host.replace(/^\[|\]$/g, ''), port: port === undefined ? undefined : Number(port) };
@@ -80,7 +80,7 @@ export function isGone({ state }: ImportedNode): boolean {
   return state === 'Tombstone';
 }
 
-/** PD and SQL know a TiFlash by its service port. That settles the order of the ports in `display`. */
+/** Resolves the ambiguous order of TiFlash's ports in `display`, by the service ports that PD and SQL report. */
 function withPortsInOrder(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
   const keyOf = (address: string, port = hostAndPort(address).port) => `${hostAndPort(address).host} ${port}`;
   const services = new Set(
@@ -101,7 +101,7 @@ function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
   );
   return [...byHost.values()].flatMap((own) => {
     const merged: ImportedNode[] = [];
-    // A store that lives may have the address of one that has left.
+    // A live store may have the address of a removed one, so live nodes come first.
     for (const node of [...own.filter((one) => !isGone(one)), ...own.filter(isGone)]) {
       const ports = portsOf(node);
       const at = merged.findIndex(
@@ -115,7 +115,7 @@ function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
   });
 }
 
-/** The ports by which a source may name the node. Prometheus knows a TiDB by its status port. */
+/** Returns the ports by which a source may identify the node. Prometheus identifies a TiDB by its status port. */
 function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   const { port } = hostAndPort(address);
   const usual = component === 'tiflash' && port === tiflashPorts.tcp ? tiflashPorts.service : undefined;
@@ -123,7 +123,7 @@ function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   return port === undefined ? [] : [port, ...others];
 }
 
-/** The source with more ports knows the node best. The worse state counts. */
+/** Merges two records of one node. The record with more ports wins, except that the worse state always counts. */
 function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
   const [first, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
   const state = isWorse(stateOfWord(second.state), stateOfWord(first.state))
@@ -139,7 +139,7 @@ function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
   };
 }
 
-/** Without a capacity from PD, the disk under the data directory is taken, else the only one. */
+/** Sets the disk size of a node: the capacity from PD, else the disk under the data directory, else the only disk. */
 function withDataDisk(node: ImportedNode): ImportedNode {
   const { disks = [], dataDir, diskBytes } = node;
   const under = disks
@@ -154,12 +154,12 @@ export function hostOf({ address }: ImportedNode): string {
   return hostAndPort(address).host;
 }
 
-/** Whether a dump has this key of the section `replication`. */
+/** Returns true if a dump has this key in the section `replication`. */
 export function hasSetting({ config }: Found, key: string): boolean {
   return findPath(config, `replication.${key}`) !== undefined;
 }
 
-/** By their keys in the section `replication`. A setting that no dump has is left out. */
+/** Returns PD's `replication` settings by key. A setting that no dump has is left out. */
 export function replicationOf(found: Found): Record<string, EditValue> {
   const { maxReplicas, locationLabels, isolationLevel } = readReplication([found.config]);
   return {

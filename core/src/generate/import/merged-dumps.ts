@@ -1,4 +1,4 @@
-/** One dump of each kind for the folder `state`, from all that the sources have. */
+/** Merges the dumps from all sources into one dump of each kind, for the folder `state`. */
 
 import { groupBy } from '../../base/collections/maps';
 import { asArray, isObject, type Json, type JsonObject, parseJsonValue } from '../../base/text/json/value';
@@ -7,7 +7,7 @@ import { sectionOfSetting } from '../../input/formats/pd/config';
 import type { DumpKind } from '../../input/formats/pd/kind';
 import type { ImportedDump } from '../../input/import/inventory';
 
-/** Each gives undefined where the dumps do not fit together. */
+/** The merge function for each kind. A function returns undefined if the dumps are incompatible. */
 const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) => unknown>> = {
   config: (dumps) => dumps.map(objectOf).map(inSections).reduce(withFieldsOf),
   stores: (dumps) => {
@@ -28,7 +28,7 @@ const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) =
     ),
   rules: (dumps) => {
     const items = dumps.flatMap((dump) => objectsOf(Array.isArray(dump) ? dump : [dump]));
-    // Rules and bundles cannot stand in one list.
+    // Rules and bundles cannot be mixed in one list.
     if (new Set(items.map((item) => 'rules' in item)).size > 1) return undefined;
     return worstOf(
       items,
@@ -39,14 +39,14 @@ const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) =
 };
 
 /**
- * Settings merge field by field, and lists entry by entry. Where dumps differ the first counts, but the worse state of a
- * node always does. Of dumps that cannot be merged, the first is kept.
+ * Merges settings field by field, and lists entry by entry. If dumps differ, the first wins, except that the worse
+ * state of a node always counts. If dumps cannot be merged, the first is kept.
  */
 export function mergedDumps(dumps: readonly ImportedDump[]): ImportedDump[] {
   return [...groupBy(dumps, ({ kind }) => kind).values()].map((same) => merged(same) ?? same[0]);
 }
 
-/** The kinds of which there are several dumps that cannot be merged. */
+/** Returns the kinds that have several dumps that cannot be merged. */
 export function unmergedKinds(dumps: readonly ImportedDump[]): DumpKind[] {
   return [...groupBy(dumps, ({ kind }) => kind)].flatMap(([kind, same]) =>
     same.length > 1 && merged(same) === undefined ? kind : [],
@@ -70,7 +70,7 @@ function objectsOf(value: Json | undefined): JsonObject[] {
   return asArray(value).filter(isObject);
 }
 
-/** `config show schedule` and `config show replication` print their keys without the section. */
+/** Puts settings into their sections. `config show schedule` and `config show replication` print keys without a section. */
 function inSections(config: JsonObject): JsonObject {
   if (['replication', 'schedule', 'pd-server'].some((name) => isObject(config[name]))) return config;
   const sections = groupBy(Object.entries(config), ([key]) => sectionOfSetting(key));

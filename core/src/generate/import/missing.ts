@@ -1,4 +1,4 @@
-/** What the imported files do not say, and how to get it. */
+/** Lists the facts that the imported files lack, and how to obtain them. */
 
 import { pdCtlOf } from '../../answers/actions/pd-ctl';
 import type { Role } from '../../base/facts/roles';
@@ -10,7 +10,7 @@ import { missingPolicies } from './policies-file';
 export interface Missing {
   readonly what: Template;
   readonly how: Template;
-  /** It gives what is missing. */
+  /** The command whose output has the missing fact. */
   readonly command: string;
 }
 
@@ -67,7 +67,7 @@ const all = {
   },
 } satisfies Record<string, Missing>;
 
-/** The most important first. */
+/** Returns the missing facts, most important first. */
 export function missingIn(found: Found): Missing[] {
   const { nodes: listed, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = found;
   const nodes = listed.filter((node) => !isGone(node));
@@ -104,7 +104,7 @@ export function missingIn(found: Found): Missing[] {
   ].map((one) => ({ ...one, command: withPdAddress(one.command, found) }));
 }
 
-/** Returns a command of pd-ctl in the form that reaches a PD of a TiUP cluster, where its address and version are known. */
+/** Rewrites a pd-ctl command so that it reaches a PD of a TiUP cluster, if the address and version are known. */
 function withPdAddress(command: string, { nodes, name, namespace, version, hasTls = false }: Found): string {
   const pd = nodes.find(
     ({ component, state = 'Up' }) => component === 'pd' && /^(?:Up|Healthy)/i.test(state),

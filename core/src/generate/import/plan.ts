@@ -1,4 +1,4 @@
-/** The plan of an imported cluster: its version, workload, measurements and machines. */
+/** Writes the plan of an imported cluster: its version, workload, measurements and machines. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, render, tr, translate } from '../../base/messages/message';
@@ -13,12 +13,12 @@ const messages = {
   source: tr('From {sources}'),
 };
 
-/** The value of a key with the comment beside it. */
+/** Returns a measured value, followed by a comment that names its source. */
 function measuredText({ value, source }: Measurement, language: Language): string {
   return `${value} ${commentLine(render(source, language))}`;
 }
 
-/** `sources`: the files or addresses that were read, and the day. */
+/** Returns the text of the plan. `sources` names the files or addresses that were read, and the date. */
 export function planFile(found: Found, sources: string, language: Language): string {
   const from = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
   const { roles, hosts } = hardwareOf(found);
@@ -29,7 +29,7 @@ export function planFile(found: Found, sources: string, language: Language): str
   const tree = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
   const tables = found.tables.length === 0 ? [] : workloadLines(found.tables, language);
   const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
-  // A plan has one size, and the tables may give it already.
+  // A plan has only one key for the size of the data, and the lines for the tables may already include it.
   const hasSize = tables.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
   const isSecondSize = ({ path }: Row) => hasSize && path[1] === 'data';
   const workload = nested(
@@ -64,13 +64,13 @@ function nested(rows: readonly Row[], depth: number): string[] {
 
 const plannedRoles = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
 
-/** TiDB and TiProxy keep no data. */
+/** Returns the hardware keys of a role. TiDB and TiProxy store no data, so they have no `disk`. */
 function keysOf(role: string): string[] {
   if (!plannedRoles.includes(role)) return [];
   return role === 'tidb' || role === 'tiproxy' ? ['cpu', 'memory'] : ['cpu', 'memory', 'disk'];
 }
 
-/** What all nodes of a component have alike stands under `hardware`, and the rest under `hosts`. */
+/** Splits the hardware into values that all nodes of a component share, for `hardware`, and the rest, for `hosts`. */
 function hardwareOf(found: Found): { roles: { path: string[]; value: string }[]; hosts: string[] } {
   const isOnPods = found.namespace !== undefined;
   const placed = groupBy(
@@ -113,13 +113,16 @@ function hardwareOf(found: Found): { roles: { path: string[]; value: string }[];
   };
 }
 
-/** Stores on one machine may have a disk each or share one. Where no directory tells, the dump of the stores has their capacities. */
+/**
+ * Returns the hardware of one machine or Pod. The disk is omitted for several stores, because they may or may not
+ * share it; the dump of the stores has their capacities.
+ */
 function hardwareKeys(
   nodes: readonly [ImportedNode, ...ImportedNode[]],
   isPod: boolean,
 ): Record<string, EditValue> {
   const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
-  // A Pod stands in the plan with its own share.
+  // The plan lists a Pod with its own resources, not those of its Node.
   const { cores = 0, memoryBytes: memory = 0 } = isPod ? nodes[0] : machineOf(nodes);
   const stores = nodes.filter(({ component }) => component === 'tikv' || component === 'tiflash');
   const disk =

@@ -1,4 +1,4 @@
-/** Where imported Pods run, as labels for the plan. */
+/** Works out where imported Pods run, as labels for the plan. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { ImportedNode, Labels } from '../../input/import/inventory';
@@ -13,8 +13,8 @@ const wellKnown: Labels = {
 };
 
 /**
- * Gives each Pod with a known Node its `place`. The place uses the keys that PD and the stores use, so that a PD member and a
- * store on one Node are in the same failure domains. `levels` are PD's location labels, where they are known.
+ * Sets the `place` of each Pod with a known Node. The place uses the label keys of PD and the stores, so that a PD
+ * member and a store on one Node are in the same failure domains. `levels` are PD's location labels, if known.
  */
 export function withPlaces(
   nodes: readonly ImportedNode[],
@@ -22,7 +22,7 @@ export function withPlaces(
   levels: readonly string[],
 ): ImportedNode[] {
   const keys = [...new Set([...levels, ...nodes.flatMap(({ labels = {} }) => Object.keys(labels))])];
-  // One region for all is no failure domain.
+  // A region that contains all Nodes is not a failure domain.
   const regions = new Set([...machines.values()].map((labels) => labels[wellKnown.region ?? '']));
   const unnamed = [...(regions.size > 1 ? ['region'] : []), 'zone']
     .filter((short) => !keys.includes(short))

@@ -1,4 +1,4 @@
-/** Which Pod each source means, and the TidbCluster that it belongs to. */
+/** Identifies the Pod that each source refers to, and the TidbCluster that the Pod belongs to. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -17,26 +17,26 @@ const messages = {
   ),
 };
 
-/** One source's account of a node. */
+/** One source's record of a node. */
 interface Sighting {
   readonly node: ImportedNode;
-  /** Absent for a process on a machine. */
+  /** Undefined for a process on a machine. */
   readonly address: PodAddress | undefined;
-  /** The TidbCluster, where the source names it. */
+  /** The name of the TidbCluster, if the source gives it. */
   readonly cluster: string | undefined;
-  /** PD or TiDB gave the address, so the Pod is in the cluster for certain. */
+  /** True if PD or TiDB gave the address, so the Pod is certainly in the cluster. */
   readonly isMember: boolean;
 }
 
 export interface NamedPods {
-  /** All nodes. A Pod has its id as its address, and its owner. */
+  /** All nodes. A Pod has its id as its address, and has an owner. */
   readonly nodes: readonly ImportedNode[];
   readonly warnings: readonly Message[];
-  /** The Pods are of more than one cluster. */
+  /** Set if the Pods belong to more than one cluster. */
   readonly problem?: Message;
 }
 
-/** Gives the accounts of one Pod the same id, and different Pods different ones. */
+/** Gives all records of one Pod the same id, and different Pods different ids. */
 export function namePods(parts: readonly Inventory[]): NamedPods {
   const seen = parts.flatMap((part) => (part.nodes ?? []).map((node) => sightingOf(node, part)));
   const byName = groupBy(
@@ -67,14 +67,14 @@ export function namePods(parts: readonly Inventory[]): NamedPods {
 function sightingOf(node: ImportedNode, { name, namespace }: Inventory): Sighting {
   const advertised = parsePodAddress(node.address);
   if (advertised !== undefined) return { node, address: advertised, cluster: undefined, isMember: true };
-  // Only a Pod goes by a name without a port.
+  // Only a Pod has a name without a port.
   const address = node.address.includes(':')
     ? undefined
     : { pod: node.address, namespace: namespace ?? '', domain: '' };
   return { node, address, cluster: namespace === undefined ? undefined : name, isMember: false };
 }
 
-/** The Pods that an address can mean, each by the most that any source says of it. */
+/** Returns the Pods that an address can refer to, each with the most complete address that any source gives. */
 function fullest(address: PodAddress, namesakes: readonly PodAddress[]): PodAddress[] {
   const detail = ({ namespace, domain }: PodAddress) => (namespace === '' ? 0 : 1) + (domain === '' ? 0 : 1);
   const fitting = namesakes
@@ -83,7 +83,10 @@ function fullest(address: PodAddress, namesakes: readonly PodAddress[]): PodAddr
   return fitting.filter((one, index) => !fitting.slice(0, index).some((fuller) => mayBeSamePod(one, fuller)));
 }
 
-/** TiDB Operator 1 calls a Pod CLUSTER-COMPONENT-NUMBER. In version 2 only a label names the cluster. */
+/**
+ * Returns a function that finds a Pod's TidbCluster. TiDB Operator 1 names a Pod CLUSTER-COMPONENT-NUMBER. In version
+ * 2, only a label names the cluster.
+ */
 function owners(seen: readonly Sighting[]): (address: PodAddress, cluster: string | undefined) => PodOwner {
   const inName = ({ pod }: PodAddress) => /^(.+)-[a-z]+-\d{1,4}$/.exec(pod)?.[1];
   const pods = seen.flatMap(({ address, cluster }) => (address === undefined ? [] : { ...address, cluster }));
@@ -91,20 +94,21 @@ function owners(seen: readonly Sighting[]): (address: PodAddress, cluster: strin
   const labelled = pods.filter((pod) => pod.cluster !== undefined && inName(pod) === undefined);
   const namespaces = groupBy(placed, inName);
   return (address, cluster) => {
-    // A Pod without a namespace is in that of the other Pods of its TidbCluster.
+    // A Pod without a namespace takes the namespace of the other Pods of its TidbCluster.
     const namespace = address.namespace || (namespaces.get(inName(address)) ?? placed)[0]?.namespace || '';
     const beside = labelled.find((other) => other.namespace === '' || other.namespace === namespace);
     return { name: inName(address) ?? cluster ?? beside?.cluster ?? 'tidb', namespace };
   };
 }
 
-/** As kubectl would name it: `NAMESPACE/NAME`. */
+/** Returns the name as kubectl writes it: `NAMESPACE/NAME`. */
 export function ownerName(owner: PodOwner | undefined): string {
   return [owner?.namespace, owner?.name].filter(Boolean).join('/');
 }
 
 /**
- * A TidbCluster without PD joins another, so only those with PD count. All whose Pods PD or TiDB lists are one cluster.
+ * Returns a problem if the Pods form several clusters. A TidbCluster without PD joins another, so only those with PD
+ * count. All TidbClusters whose Pods PD or TiDB lists form one cluster.
  */
 function severalClusters(
   nodes: readonly ImportedNode[],

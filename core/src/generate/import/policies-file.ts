@@ -1,4 +1,7 @@
-/** The placement policies and TiFlash replicas of an imported schema, as a SQL file that the answers read beside the topology. */
+/**
+ * Writes the placement policies and TiFlash replicas of an imported schema into a SQL file, which commands read
+ * beside the topology.
+ */
 
 import { filled, formatIn, type Language, tr } from '../../base/messages/message';
 import { replicaSetting } from '../../input/cluster/tiflash-statements';
@@ -17,12 +20,12 @@ const messages = {
 
 const quoted = (name: string) => `\`${name.replaceAll('`', '``')}\``;
 
-/** The statement that prints the definition of a policy. */
+/** Returns the statement that prints the definition of a policy. */
 function showPolicy(name: string): string {
   return `SHOW CREATE PLACEMENT POLICY ${/^\w+$/.test(name) ? name : quoted(name)};`;
 }
 
-/** The policies that tables have and that no file defines. */
+/** Returns the policies that tables use and that no file defines. */
 function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
   const used = new Map(
     [...placed, ...ranges].flatMap(({ policy }) =>
@@ -33,7 +36,7 @@ function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
   return [...used.values()];
 }
 
-/** One entry for all policies without a definition. A dump of PD's rules has what they say. */
+/** Returns one entry for all undefined policies, or none if a dump of PD's rules already has their effect. */
 export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) {
   const names = undefinedPolicies(schema);
   if (names.length === 0 || dumps.some(({ kind }) => kind === 'rules')) return [];
@@ -46,7 +49,7 @@ function replicaStatement({ database, table, replicas: { count, labels } }: Repl
   return `ALTER ${table === undefined ? 'DATABASE' : 'TABLE'} ${name} SET TIFLASH REPLICA ${replicaSetting(count, labels)};`;
 }
 
-/** No file where the schema has no placement. */
+/** Returns the SQL file, or no file if the schema has neither placement nor TiFlash replicas. */
 export function policiesFiles(schema: Schema, language: Language): { path: string; text: string }[] {
   const format = formatIn(language);
   const lines = [

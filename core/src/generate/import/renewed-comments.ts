@@ -1,4 +1,4 @@
-/** Brings the comments of an imported file up to date. The user's own comments stay. */
+/** Updates the generated comments of an imported file. The user's own comments are kept. */
 
 import { lineBreakOf } from '../../base/text/edit/edit';
 import { absolute } from '../../base/text/tree/place';
@@ -7,7 +7,7 @@ import { clusterOf } from './earlier';
 
 const isNote = (line: string) => /^\s*#(?! regionwise)/.test(line);
 
-/** Without the lines of comment that an import wrote `before`, and would not write `after`. */
+/** Removes the comment lines that the import wrote in `before` and no longer writes in `after`. */
 export function withoutOutdatedNotes(text: string, before: string, after: string): string {
   const notesOf = (own: string) => own.split('\n').filter(isNote);
   const still = new Set(notesOf(after));
@@ -18,7 +18,10 @@ export function withoutOutdatedNotes(text: string, before: string, after: string
     .join('\n');
 }
 
-/** A topology with the comments `name`, `unknown`, `seen-states`, `pd-leader` and `state` of the text `after`. What the user has declared as known stays so. */
+/**
+ * Copies the comments `name`, `unknown`, `seen-states`, `pd-leader` and `state` from `after` into the topology
+ * `text`. A fact that the user has declared as known stays known.
+ */
 export function withShownOf(after: string, text: string): string {
   const [own, wanted] = [clusterOf(text), clusterOf(after)];
   if (own === undefined || wanted === undefined) return text;
@@ -33,7 +36,7 @@ export function withShownOf(after: string, text: string): string {
   return withList(seen, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
 }
 
-/** A new comment goes below those that open the file. */
+/** Sets or removes the comment `# regionwise: NAME=WORDS`. A new comment is inserted below the file's opening comments. */
 function withList(text: string, name: string, words: readonly string[]): string {
   const line = words.length === 0 ? '' : `# regionwise: ${name}=${words.join(',')}${lineBreakOf(text)}`;
   const old = new RegExp(`^# regionwise: ${name}=\\S*\\r?\\n`, 'm');

@@ -1,18 +1,18 @@
-/** An import writes no password, because its files go into repositories. */
+/** Removes passwords from imported dumps, because the files are committed to repositories. */
 
 import { withoutUrlSecrets } from '../../base/secrets/patterns/addresses';
 import { isPublicValue, isSecretName } from '../../base/secrets/patterns/names';
 import type { ImportedDump } from '../../input/import/inventory';
 
-/** A string of JSON, and the string that it is the key of. */
+/** Matches a JSON string and, if that string is a key, also its string value. */
 const stringOrPair = /"([^"\\]*(?:\\.[^"\\]*)*)"(?:(\s*:\s*)"([^"\\]*(?:\\.[^"\\]*)*)")?/g;
 
-/** The dump with `***` for the secrets in its addresses and settings. Every other byte stays. */
+/** Returns the dump with `***` in place of the secrets in its addresses and settings. All other bytes are unchanged. */
 export function withoutPasswords(dump: ImportedDump): ImportedDump {
   const { kind, text } = dump;
-  // Regions have only keys and numbers.
+  // A dump of the Regions has only keys and numbers.
   if (kind === 'regions' || typeof text !== 'string') return dump;
-  // The addresses of members name their nodes, so these keep only the host.
+  // A member's address identifies its node, so the credentials are removed instead of masked.
   const user = kind === 'members' || kind === 'health' ? '' : '***@';
   const masked = (value: string) => withoutUrlSecrets(value, user);
   return {
@@ -25,7 +25,7 @@ export function withoutPasswords(dump: ImportedDump): ImportedDump {
   };
 }
 
-/** PD's `initial-cluster-token` and the `key-id` of a master key are names. */
+/** Returns true if a setting holds a secret. PD's `initial-cluster-token` and a master key's `key-id` are only names. */
 function isSecretSetting(key: string, value: string): boolean {
   return key !== 'initial-cluster-token' && key !== 'key-id' && isSecretName(key) && !isPublicValue(value);
 }

@@ -1,4 +1,4 @@
-/** The comments that keep what the sources showed, and what they did not. `input/formats/shown.ts` reads them. */
+/** Writes the comments that record what the sources showed and did not show. `input/formats/shown.ts` reads them. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
@@ -11,11 +11,11 @@ const about = tr(
   'The import could not see these. Each is unknown until this file or a dump in the folder state gives it.',
 );
 
-/** What no source gives, and a topology would leave to a default. */
+/** Returns the facts that no source gives, and that a topology would otherwise fill with defaults. */
 export function unseenIn(found: Found): Unseen[] {
   const { dumps, namespace, nodes } = found;
   const has = (role: string) => nodes.some(({ component }) => component === role);
-  // The labels of a Pod with a machine are those of its Node.
+  // The labels of a Pod with a machine come from its Node, so they are not store labels.
   const hasStoreLabels =
     dumps.some(({ kind }) => kind === 'stores') ||
     nodes.some(({ labels = {}, machine }) => machine === undefined && Object.keys(labels).length > 0);
@@ -30,7 +30,7 @@ export function unseenIn(found: Found): Unseen[] {
   return unseenWords.filter((word) => isUnseen[word]);
 }
 
-/** For the head of the file. */
+/** Returns the comment lines for the top of the file. */
 export function shownLines(found: Found, language: Language): string[] {
   const unseen = unseenIn(found);
   const byRole = groupBy(
@@ -51,8 +51,8 @@ export function shownLines(found: Found, language: Language): string[] {
 }
 
 /**
- * The comment for a node that is not up, and else nothing. A state that a dump has is left to the dump, so that a newer
- * dump can change it. `pod`: its name in the manifest.
+ * Returns the state comment for a node that is not up, or an empty list. A state that a dump already has is omitted,
+ * so that a newer dump can change it. `pod` is the Pod's name in the manifest.
  */
 export function stateComments({ state: word = '', dumpedState }: ImportedNode, pod?: string): string[] {
   const state = stateOfWord(word);

@@ -1,4 +1,4 @@
-/** The TiUP topology of an imported cluster. */
+/** Writes the TiUP topology of an imported cluster. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
@@ -17,7 +17,7 @@ const about = tr(
   'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
 );
 
-/** In the order of their sections. */
+/** The roles, in the order of their sections in the file. */
 const roles: readonly Role[] = [
   ...(['pd', 'tso', 'scheduling', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc'] as const),
   ...(['pump', 'drainer', 'monitoring', 'grafana', 'alertmanager'] as const),
@@ -39,7 +39,7 @@ export function tiupFile(found: Found, language: Language): string {
     const lines = (byRole.get(role) ?? []).flatMap((node) =>
       nodeLines(node, ofNode.get(node) ?? {}, shareOn(node)),
     );
-    // With both sections, the file is a whole cluster and not a scale-out.
+    // With both sections, the file is read as a whole cluster and not as a scale-out.
     return lines.length > 0 || role === 'tidb' || role === 'tikv' ? serverSection(role, lines) : [];
   });
   return [
@@ -84,12 +84,12 @@ function nodeLines(node: ImportedNode, ports: Ports, share: Amounts): string[] {
   ];
 }
 
-/** Below it TiUP puts what has no directory, such as the exporters. */
+/** The directory under which TiUP puts processes that name no directory, such as the exporters. */
 const defaultRoot = '/home/tidb/deploy';
 
 /**
- * The nodes without the directories that TiUP would refuse in a new file. It tolerates them in a cluster that runs: one from
- * TiDB Ansible has a single directory for all processes of a machine, and `display` may print relative ones.
+ * Removes the directories that TiUP would refuse in a new file. A running cluster can have them: one from TiDB
+ * Ansible has a single directory for all processes of a machine, and `display` may print relative paths.
  */
 function withValidDirectories(nodes: readonly ImportedNode[]): ImportedNode[] {
   const machines = groupBy(nodes, hostOf);
@@ -99,7 +99,7 @@ function withValidDirectories(nodes: readonly ImportedNode[]): ImportedNode[] {
     const theirData = others.flatMap((other) => listOf(other.dataDir));
     const data = listOf(dataDir);
     const hasData = data.length > 0 && data.every((path) => isApart(path, theirData));
-    // The data directory matters more: it tells the disk.
+    // The data directory takes priority, because it identifies the disk.
     const hasDeploy =
       deployDir !== undefined &&
       isApart(deployDir, [...theirData, ...others.flatMap((other) => listOf(other.deployDir))]) &&
@@ -108,7 +108,7 @@ function withValidDirectories(nodes: readonly ImportedNode[]): ImportedNode[] {
   });
 }
 
-/** TiFlash may have several. */
+/** Splits a comma-separated list of directories. TiFlash may have several. */
 function listOf(directories: string | undefined): string[] {
   return directories?.split(',').map((path) => path.trim()) ?? [];
 }

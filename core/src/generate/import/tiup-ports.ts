@@ -1,4 +1,4 @@
-/** The ports of an imported topology. The cluster runs, so a guessed port must not collide with any other. */
+/** Chooses the ports of an imported topology. The cluster is running, so a guessed port must not collide with any other. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
@@ -7,7 +7,7 @@ import { monitored } from '../../input/schemas/tiup/map-sections';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostAndPort, hostOf, tiflashPorts } from './merge';
 
-/** By TiUP's keys, and without those that are its defaults. */
+/** Ports by TiUP's keys. Ports that have their default value are omitted. */
 export interface WrittenPorts {
   readonly exporters: Ports;
   readonly ofNode: ReadonlyMap<ImportedNode, Ports>;
@@ -31,7 +31,7 @@ export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Port
   return { exporters: withoutDefaults(exporters, monitored.fields), ofNode: new Map(ofNode) };
 }
 
-/** The port of the node's address comes first. */
+/** Returns the known ports of a node, with the port of its address first. */
 function knownPorts(node: ImportedNode): Ports {
   const { component, address, ports = {} } = node;
   const { port } = hostAndPort(address);
@@ -42,13 +42,19 @@ function knownPorts(node: ImportedNode): Ports {
   return { ...(port !== undefined && { [key]: port }), ...ports };
 }
 
-/** TiUP lists TiFlash's `http_port` even where nothing listens on it, so that port may be another's. */
+/**
+ * Returns the known ports except TiFlash's `http_port`. TiUP lists that port even if it is unused, so another process
+ * may have it.
+ */
 function portsInUse(node: ImportedNode): number[] {
   const { http_port: _, ...others } = knownPorts(node);
   return Object.values(others);
 }
 
-/** An unknown port is taken to be as far from its default as the known one, or else the next free one. */
+/**
+ * Returns all ports of a node. An unknown port is guessed at the same offset from its default as the known port, or
+ * at the next free port.
+ */
 function portsOf(node: ImportedNode, taken: Set<number>): Ports {
   const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOfRole(node.component) ?? {};
   const known = knownPorts(node);
@@ -70,7 +76,7 @@ function takeFree(wanted: number, taken: Set<number>): number {
   return port;
 }
 
-/** No `ng_port` is 0, or any number below it. TiUP compares those too. */
+/** Returns an unused value of 0 or below, which disables `ng_port`. TiUP checks these values for collisions too. */
 function takeOff(taken: Set<number>): number {
   let port = 0;
   while (taken.has(port)) port--;

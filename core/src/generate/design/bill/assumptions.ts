@@ -1,4 +1,4 @@
-/** The defaults on which the disks and the traffic of a design rest, each with the key that replaces it. */
+/** Describes the defaults behind the disk sizes and the traffic of a design, each with the plan key that overrides it. */
 
 import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -23,10 +23,10 @@ const messages = {
   ),
 };
 
-/** A range of traffic whose ends are further apart than this factor says little. */
+/** The ratio of high to low above which an estimate of the traffic is too wide to be useful. */
 const trafficSpreadMost = 10;
 
-/** Returns the measurement that narrows a wide range of the traffic, if it does. */
+/** Returns a note on the measurement that would narrow a wide estimate of the traffic, if it halves the ratio. */
 export function trafficNotes(wish: Wish, { cluster, design }: Found, horizon: number): Message[] {
   const spreadOf = (cost: Interval | undefined) => (cost && cost.low > 0 ? cost.high / cost.low : 1);
   const before = spreadOf(design.bill.find(({ what }) => what === 'traffic')?.costPerMonth);
@@ -43,7 +43,7 @@ export function trafficNotes(wish: Wish, { cluster, design }: Found, horizon: nu
     : [message(messages.wideTraffic, { before: Math.round(before), after: Math.round(after) })];
 }
 
-/** What the plan measures or overrides is left out. */
+/** Returns the assumptions behind the bill, except those that the plan measures or overrides. */
 export function billAssumptions({ cluster, design }: Found): Message[] {
   const { subject, sheet } = cluster.demand;
   const { plan } = subject;

@@ -1,4 +1,4 @@
-/** The monthly bill of a design: that of `size` for its files, or points where the machines have no prices. */
+/** Computes the monthly bill of a design: the bill of `size` for its files, or points if the machines have no prices. */
 
 import { billOf, costIn, machineLine, totalOf } from '../../../answers/size/bill';
 import type { Description } from '../../../model/description/describe';
@@ -7,7 +7,7 @@ import type { Wish } from '../wish';
 
 type Priced = Pick<Design, 'bill' | 'costPerMonth' | 'costUnit' | 's3CostPerMonth' | 'nodes'>;
 
-/** Returns the nodes with all costs of their cluster. The costs that `nodes` bring count only where it is not `isPriced`. */
+/** Returns the nodes with all costs of their cluster. The costs in `nodes` are used only if `isPriced` is false. */
 export function priced(
   { options }: Wish,
   cluster: Description,

@@ -1,4 +1,4 @@
-/** Reads from the replica in TiDB's own zone: what they ask of a design, and what they would save. */
+/** Handles close reads, which are reads from the replica in TiDB's own zone: their effect on a design, and their savings. */
 
 import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -16,21 +16,30 @@ const messages = {
   oneZone: tr('The design does not use workload.replicaRead: all its nodes are in one zone.'),
 };
 
-/** Close reads make each read ask the leader for its read index, so a smaller share of the bill is not worth them. */
+/**
+ * The smallest saving that justifies close reads, as a fraction of the bill. Each such read asks the leader for a
+ * read index.
+ */
 const savingLeast = 0.05;
 
-/** Whether the plan reads from the closest replicas. */
+/** Returns true if the plan reads from the closest replicas. */
 export function readsClose({ plan }: Wish): boolean {
   return plan.workload.replicaRead?.value.startsWith('closest') === true;
 }
 
-/** With close reads, a zone's stores serve the reads of its TiDB servers. Only equal zones keep that load even. */
+/**
+ * Rounds TiDB's machines up to the same number in each zone if reads are close. A zone's stores then serve the reads
+ * of its TiDB servers, so only equal zones keep the load even.
+ */
 export function inEveryZone(wish: Wish, zones: number, role: Role, machines: number): number {
   const isSpread = role === 'tidb' && readsClose(wish) && wish.plan.workload.zone === undefined;
   return isSpread ? zones * Math.ceil(machines / zones) : machines;
 }
 
-/** The wish with close reads. Undefined where the plan says how it reads, or its reads pay for no traffic. */
+/**
+ * Returns the wish with close reads. Returns undefined if the plan sets `replicaRead` or `zone`, or traffic has no
+ * price.
+ */
 export function withCloseReads(wish: Wish): Wish | undefined {
   const { prices, workload } = wish.plan;
   return prices.traffic === undefined || workload.replicaRead !== undefined || workload.zone !== undefined
@@ -38,7 +47,7 @@ export function withCloseReads(wish: Wish): Wish | undefined {
     : changed(wish, { 'workload.replicaRead': 'closest-replicas' });
 }
 
-/** Searches again with close reads, and offers them if the cheapest design gets clearly cheaper. */
+/** Searches again with close reads, and offers them if the cheapest design becomes clearly cheaper. */
 export function* closeReadsOffer(wish: Wish, usual: Found, search: Search): Steps<Message[]> {
   const { design } = usual;
   const close =
@@ -51,12 +60,12 @@ export function* closeReadsOffer(wish: Wish, usual: Found, search: Search): Step
   return [message(messages.offer, args)];
 }
 
-/** Whether the design with `close` reads is clearly cheaper than the `usual` one. */
+/** Returns true if the design with `close` reads is clearly cheaper than the `usual` one. */
 export function paysOff(usual: Found, close: Found): boolean {
   return close.design.costPerMonth < (1 - savingLeast) * usual.design.costPerMonth;
 }
 
-/** What the files cannot do for a plan with close reads. */
+/** Returns the notes for a plan with close reads, such as the SQL statement that the user has to run. */
 export function closeReadsNotes(wish: Wish, { cluster, design }: Found): Message[] {
   if (!readsClose(wish)) return [];
   const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;

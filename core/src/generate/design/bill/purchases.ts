@@ -1,4 +1,4 @@
-/** What to buy now and what later: the fewest of a design's own machines that last each quarter of the horizon. */
+/** Plans what to buy now and what later: the fewest of a design's machines that last each quarter of the horizon. */
 
 import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
@@ -19,10 +19,13 @@ import { nodesOn } from '../sharing';
 import type { Wish } from '../wish';
 import { inEveryZone } from './close-reads';
 
-/** All resources must be enough together, so each is sized for more of the futures than that. */
+/**
+ * The fractions of the futures to size each resource for, tried in order. They exceed the target for the whole
+ * cluster, because all resources must be enough at once.
+ */
 const reserves = [0.9, 0.98];
 
-/** A cluster on the way to the design. */
+/** An intermediate cluster on the way to the full design. */
 interface Stage {
   readonly cluster: Description;
   readonly counts: readonly { readonly component: Component; readonly count: number }[];
@@ -32,14 +35,17 @@ interface Lasting extends Stage {
   readonly untilMonth: number;
 }
 
-/** One purchase without growth. A smaller cluster that is refused is left out, so its nodes are bought earlier. */
+/**
+ * Returns the purchases in order of time; without growth there is only one. If a smaller cluster is refused, that
+ * step is skipped and its nodes are bought earlier.
+ */
 export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Purchase[]> {
   const { horizon } = wish.options;
 
   const quarters = grows(found.cluster.demand) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
   let next: Lasting = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
   const stages = [next];
-  // A design that is likely to last stays so in every step. The others follow the middle figures.
+  // If the design is likely to last, every step must be too. Otherwise the steps follow the middle estimates.
   const isSafe = holdsOf(found.cluster, horizon) >= recommendedShare;
   for (const untilMonth of new Set(quarters.filter((month) => month < horizon))) {
     for (const share of isSafe ? reserves : [undefined]) {
@@ -63,7 +69,7 @@ export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Pu
   return stages.map((stage, at) => purchaseOf(found, stage, stages[at - 1]));
 }
 
-/** An accepted cluster with fewer nodes than `next`, and no more of any component. */
+/** Returns an accepted cluster with fewer nodes than `next` and no more of any component, or undefined. */
 function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): Steps<Stage | undefined> {
   const isSmaller = (stage: Pick<Stage, 'counts'>) => {
     const more = next.counts.map(({ component, count }) => count - countIn(stage, component));
@@ -81,7 +87,7 @@ function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): 
   return 'cause' in verdict ? undefined : { cluster: verdict.cluster, counts };
 }
 
-/** The candidate with the machines that `size` counts for the trial's horizon. */
+/** Returns the candidate with the numbers of machines that `size` counts for the trial's horizon. */
 function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, next: Stage): Candidate {
   const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;

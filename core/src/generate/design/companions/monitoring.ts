@@ -1,4 +1,4 @@
-/** The machine for monitoring. It follows from the number of the other nodes, so it is chosen last. */
+/** Chooses the machine for monitoring. Its size depends on the number of other nodes, so it is chosen last. */
 
 import { sum } from '../../../base/collections/sum';
 import { podShareOf } from '../../../base/facts/pod-share';
@@ -11,8 +11,9 @@ import { graded } from '../recommend/grades';
 import { isForTests, type Wish } from '../wish';
 
 /**
- * The candidate with the cheapest machine that is large enough, else with the largest: `size` then says what it lacks.
- * Where the catalogue has none for it, and in a test cluster, monitoring shares a machine. Undefined where all are `banned`.
+ * Adds the cheapest monitoring machine that is large enough, or else the largest; `size` then reports what it lacks.
+ * If the catalogue has no such machine, or in a test cluster, monitoring shares a machine. Returns undefined if all
+ * suitable machines are `banned`.
  */
 export function withMonitoring(
   wish: Wish,

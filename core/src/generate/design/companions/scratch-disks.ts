@@ -1,4 +1,4 @@
-/** The disks of TiDB and TiCDC. They hold no Regions, so their budgets judge them, and not the capacity judge. */
+/** Sizes the disks of TiDB and TiCDC. These hold no Regions, so their disk budgets decide, not the capacity judge. */
 
 import { leastDiskOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
@@ -7,8 +7,9 @@ import { mayRun, type Role } from '../catalogue';
 import type { Wish } from '../wish';
 
 /**
- * The fewest nodes of a role with disks of `diskBytes`, by the budgets of `cluster`. TiCDC's nodes share the backlog. Each
- * TiDB needs the whole space: infinite where its disk is too small and the catalogue has one that is not.
+ * Returns the fewest nodes of a role with disks of `diskBytes`, by the budgets of `cluster`. TiCDC's nodes share the
+ * backlog. Each TiDB needs the whole space, so the result is infinite if its disk is too small and the catalogue has
+ * a large enough one.
  */
 export function countForDisks(wish: Wish, cluster: Description, role: Role, diskBytes: number): number {
   if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;

@@ -1,4 +1,7 @@
-/** Ranks the guesses of a design by what each would add to its bill. The search and the judge are those of `size`. */
+/**
+ * Ranks the guesses (uncertain inputs) of a design by what each could add to the bill, with the search and judge of
+ * `size`.
+ */
 
 import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
@@ -26,7 +29,7 @@ const messages = {
 
 export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
   readonly guess: Guess;
-  /** What the part of the machines costs that its high end takes. */
+  /** The cost of the extra share of the machines that the high end of the guess would use. */
   readonly room: number;
 }
 
@@ -36,8 +39,8 @@ interface Judged {
 }
 
 /**
- * The guesses that change anything, the one that adds most to the bill first. Those that the design has room for follow, by the
- * room that they take.
+ * Returns the guesses that have an effect, sorted by what they add to the bill. Guesses that fit in the design's
+ * spare capacity follow, sorted by how much of it they use.
  */
 export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<WeighedGuess[]> {
   const before = needsOf(judged, judged.cluster.demand, horizon);
@@ -54,10 +57,10 @@ export function* guessesOf(judged: Judged, horizon: number, language: Language):
   return ranked.sort((a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.room - a.room);
 }
 
-/** What a demand takes at the horizon, at the prices of the design. */
+/** Returns what a demand needs at the horizon, at the prices of the design. */
 function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
   const outlook = { month, end: 'mid' } as const;
-  // Caches fill the memory under any load.
+  // Caches fill the memory under any load, so memory use is not a sign of load.
   const usages = judgedUsages(placedFleetOf(cluster), demand, outlook).filter(
     ({ resource }) => resource !== 'memory',
   );

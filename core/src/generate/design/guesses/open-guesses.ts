@@ -1,4 +1,4 @@
-/** What a plan may leave open, each with the demand that follows if it turns out badly. */
+/** Lists the inputs that a plan may leave uncertain, each with the demand that results in its bad case. */
 
 import { type Message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
@@ -9,10 +9,10 @@ import { type Demand, demandOf } from '../../../model/sizing/demand';
 import type { Growth } from '../../../model/sizing/growing';
 
 export interface OpenGuess {
-  /** The key of the plan that settles it. */
+  /** The key of the plan that settles the guess. */
   readonly key: string;
   readonly demand: Demand;
-  /** The formulas or inputs that a measurement would make certain. None for a growth that the plan leaves out. */
+  /** The formulas or inputs that a measurement would make certain. Empty for a growth rate that the plan omits. */
   readonly names: readonly string[];
   /** A sentence with `{key}` and `{effect}`. */
   readonly template: Template;
@@ -21,7 +21,7 @@ export interface OpenGuess {
 
 interface Range {
   readonly key: string;
-  /** The formulas or inputs that go to their high ends. The sentence has the figures of the first. */
+  /** The formulas or inputs that are raised to their high ends. The sentence shows the figures of the first. */
   readonly names: readonly [string, ...string[]];
   readonly print: (value: number) => string | Message;
   readonly applies?: (workload: Workload) => boolean;
@@ -100,10 +100,13 @@ const withoutGrowth = {
   qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
 };
 
-/** A plan without growth has no range for it, so this example stands in. A share a year. */
+/** The example growth, as a fraction a year, for a plan that states none. */
 const exampleGrowth = 0.3;
 
-/** Each range at its high end with all else in the middle, and each growth that the plan leaves out. */
+/**
+ * Returns one guess for each range, raised to its high end with all else in the middle, and one for each omitted
+ * growth rate.
+ */
 export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
   const { plan, profile, workload } = subject;
   if (plan === undefined) return [];

@@ -1,4 +1,7 @@
-/** Which measurement saves most: the recommended design is searched again with one guess at its middle value for certain. */
+/**
+ * Finds the measurement that saves most, by searching for the recommended design again with one guess fixed at its
+ * middle value.
+ */
 
 import { cents } from '../../../answers/size/bill';
 import { missesFor } from '../../../answers/size/futures';
@@ -19,13 +22,13 @@ import type { WeighedGuess } from './guesses';
 
 const saves = tr('{sentence} Measure it, and pay up to {share} less.');
 
-/** A smaller share of the bill is not worth a measurement. */
+/** The smallest saving that is worth a measurement, as a fraction of the bill. */
 const savingLeast = 0.05;
 
-/** Each try is a search, so only the guesses that take most room are tried. */
+/** Each try costs a search, so only the guesses that use the most spare capacity are tried. */
 const triesMost = 3;
 
-/** Returns the guesses. Those whose measurement saves money on the `best` design come first, by what they save. */
+/** Returns the guesses. Those whose measurement would make the `best` design cheaper come first, largest saving first. */
 export function* withSavings(
   wish: Wish,
   cheapest: Found,
@@ -49,14 +52,17 @@ export function* withSavings(
   return guesses.sort((a, b) => (b.savesPerMonth ?? 0) - (a.savesPerMonth ?? 0));
 }
 
-/** Returns how much less the machines cost where these `names` are certain. The middle figures stay, and so do the other lines of the bill. */
+/**
+ * Returns how much less the machines cost if `names` are certain. The middle estimates and the rest of the bill do
+ * not change.
+ */
 function* savingOf(
   wish: Wish,
   cheapest: Found,
   { candidate }: Found,
   names: readonly string[],
 ): Steps<number> {
-  // A design for a latency has idle CPUs that no measurement saves.
+  // A design for a latency target needs idle CPUs, which no measurement can save.
   if (candidate === undefined || wish.plan.objectives.p99 !== undefined) return 0;
   const { subject } = cheapest.cluster.demand;
   const sampling = { ...usualSampling, pinned: new Set(names) };

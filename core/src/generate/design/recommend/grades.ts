@@ -1,4 +1,4 @@
-/** What TiDB's documentation says that a machine is good for. */
+/** Grades machines by TiDB's documentation: fit for production, for tests, or for neither. */
 
 import { localDisks } from '../../../base/facts/aws';
 import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
@@ -27,10 +27,10 @@ const messages = {
 
 type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
 
-/** Write and Compute Nodes. Source: TiDB documentation, hardware-and-software-requirements. */
+/** The production minimum for Write and Compute Nodes. Source: TiDB documentation, hardware-and-software-requirements. */
 const tiflashOnS3: Shape = { cpuCores: 32, memoryBytes: 64e9 };
 
-/** Why a machine is not one for production. */
+/** The reason why a machine is not fit for production, and the grade that it reaches. */
 interface Flaw {
   readonly grade: Grade;
   readonly reason: Message;
@@ -68,7 +68,7 @@ function flawOf(
   return { grade: 'tests', reason: message(messages.large, { disk: printBytes(storeBytes, 'decimal') }) };
 }
 
-/** The machines that reach `wish.grade` for a role. Where none does, the best that there are. */
+/** Returns the machines that reach `wish.grade` for a role. If none does, returns those of the best available grade. */
 export function graded(
   wish: Wish,
   arrangement: Arrangement,
@@ -83,7 +83,10 @@ export function graded(
   return machines.filter((_, at) => (ranks[at] ?? 0) <= worst);
 }
 
-/** Of the machines of a design. Today's nodes may be Pods, which have less than their machines, so the least for tests is enough. */
+/**
+ * Returns why the machines of a design are not fit for production. Today's nodes may be Pods, which are smaller than
+ * their machines, so they only need the minimum for tests.
+ */
 export function flawsOf(wish: Wish, { candidate, design }: Found): Flaw[] {
   return design.nodes.flatMap(({ component, each: { cores, memoryBytes } }) => {
     const role = roleOf(component);
@@ -94,12 +97,12 @@ export function flawsOf(wish: Wish, { candidate, design }: Found): Flaw[] {
   });
 }
 
-/** The grade of the machines that a recommended design has. */
+/** Returns the grade that the machines of a recommended design must have. */
 export function wantedGrade(wish: Wish): Grade {
   return isForTests(wish) ? 'tests' : 'production';
 }
 
-/** The flaws that the wish does not accept. A test cluster accepts machines for tests. */
+/** Returns the flaws that the wish does not accept. A test cluster accepts machines for tests. */
 export function unwantedFlaws(wish: Wish, found: Found): Flaw[] {
   return flawsOf(wish, found).filter(({ grade }) => grade !== wantedGrade(wish));
 }

@@ -1,4 +1,8 @@
-/** The cheapest machines for all roles that together miss only so many futures. */
+/**
+ * Finds the cheapest machines for all roles that together miss at most a given number of futures. A choice misses a
+ * future if it lacks capacity in that future. An offer is one role's machine and count, with the futures that it
+ * misses.
+ */
 
 import { sum } from '../../../base/collections/sum';
 import { mapInSteps, type Steps } from '../../../base/steps';
@@ -15,15 +19,15 @@ interface Offer extends Choice {
 
 /** A count of a machine that has yet to be judged. */
 interface Open extends Choice {
-  /** What it was counted for. */
+  /** The reserve that the count was computed for. */
   readonly reserve: Reserve;
-  /** The futures that the count before it misses. More nodes can miss no others. */
+  /** The futures that the previous count misses. A higher count cannot miss any others. */
   readonly doubtful: readonly Reserve[];
 }
 
 const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
 
-/** What one role can have, the cheapest first, with the futures that it misses. Each is worked out when it is asked for. */
+/** The offers for one role, cheapest first. Each offer is computed on demand. */
 class Offers {
   private readonly known: Offer[] = [];
   private readonly open: Open[] = [];
@@ -38,7 +42,7 @@ class Offers {
     this.passed = new Set(banned);
   }
 
-  /** Undefined where there are no more that cost less than `below`. */
+  /** Returns the offer at `index`, or undefined if no such offer costs less than `below`. */
   *at(index: number, below = Number.POSITIVE_INFINITY): Steps<Offer | undefined> {
     while (this.known.length <= index && this.known.at(-1)?.missed.size !== 0) {
       const [started] = this.open.sort((a, b) => priceOf(a) - priceOf(b) || a.count - b.count);
@@ -57,7 +61,7 @@ class Offers {
     return offer !== undefined && offer.cost < below ? offer : undefined;
   }
 
-  /** Also opens the next count of the machine: the one that is enough in the future that this one misses most narrowly. */
+  /** Judges a count, and queues the machine's next count: the one that covers the most narrowly missed future. */
   private judge({ machine, count, reserve, doubtful }: Open): void {
     const { excess } = this.search.sized(machine, reserve);
     const short = doubtful.filter((future) => excess(future) > 0).sort((a, b) => excess(a) - excess(b));
@@ -65,10 +69,10 @@ class Offers {
     const isBeaten = this.known.some((one) => [...one.missed].every((future) => missed.has(future)));
     if (missed.size <= this.misses && !isBeaten)
       this.known.push({ machine, count, cost: priceOf({ machine, count }), missed });
-    // Where it misses too many, the next count has to take all of the excess.
+    // If the count misses too many futures, the next count must cover all futures beyond the allowed number.
     for (const next of short.slice(Math.max(0, short.length - this.misses - 1))) {
       const more = Math.max(count, this.search.sized(machine, next).count);
-      // The machine is too small for this future, but more of it may still take another.
+      // The machine is too small for this future, but more such machines may still cover another future.
       if (!Number.isFinite(more)) continue;
       if (more <= (machine.available ?? more))
         this.open.push({
@@ -82,12 +86,12 @@ class Offers {
   }
 }
 
-/** The search of one role, and the machines that it may not take. */
+/** The search of one role, and the machines that the role must not use. */
 export type RoleSearch = readonly [search: MachineSearch, banned: readonly CatalogueMachine[]];
 
 /**
- * Returns one choice for each role, or undefined where none keeps the odds. Unless it `tradesTidb`, TiDB is counted for its
- * own load, and the other roles share the futures that are left.
+ * Returns one choice for each role, or undefined if no combination meets the odds. Unless `tradesTidb` is set, TiDB
+ * is counted for its own load, and the other roles share the remaining misses.
  */
 export function* lastingChoices(
   roles: readonly RoleSearch[],
@@ -100,18 +104,20 @@ export function* lastingChoices(
   if (tidb === undefined) return yield* cheapestTogether(others, misses, room.beyondPd);
   const own = yield* offersOf(tidb, room.tidbMisses).at(0);
   if (own === undefined) return undefined;
-  // The stores do not get the futures that a step of TiDB's count happens to cover. More queries could then make them fewer.
+  // TiDB keeps its share of the misses even if its rounded count covers them. Otherwise more queries could lead to
+  // fewer stores.
   const kept = own.cost > tidb[0].leastCost ? room.byTidbLoad.slice(0, room.tidbPartOf(misses)) : [];
   const chosen = yield* cheapestTogether(others, misses, [...room.beyondPd, ...own.missed, ...kept]);
   return chosen?.toSpliced(roles.indexOf(tidb), 0, { machine: own.machine, count: own.count });
 }
 
-/** The search first looks only so far above the sum of each role's cheapest offer. */
+/** The cost bounds that the search tries in turn, as fractions above the sum of each role's cheapest offer. */
 const margins = [0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28];
 
 /**
- * One offer of each role. The futures that they miss add up, so room for one role may save room for another. Undefined
- * where every choice misses more than `misses`. The `lost` futures are missed whatever is chosen.
+ * Returns the cheapest combination of one offer for each role, or undefined if every combination misses more than
+ * `misses` futures. The missed futures add up, so spare capacity in one role may save some in another. The `lost`
+ * futures are missed by every choice.
  */
 function* cheapestTogether(
   roles: readonly Offers[],
@@ -138,7 +144,7 @@ function* cheapestTogether(
       if (all.size === missed.size) return;
     }
   }
-  // Without a bound, each offer of a later role is tried beside first offers that leave it no future to miss.
+  // Without a bound, every offer of a later role would be tried with first offers that already use up all misses.
   const lowest = sum(firsts.map((one) => one?.cost ?? 0));
   for (const cost of [...margins.map((margin) => (1 + margin) * lowest), Number.POSITIVE_INFINITY]) {
     best = { cost };

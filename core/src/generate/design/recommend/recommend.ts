@@ -1,4 +1,7 @@
-/** The design to order: the cheapest that is likely to last, on machines for production. */
+/**
+ * Finds the design to recommend: the cheapest sound one. A design is sound if it is likely to last the horizon, and
+ * its machines are fit for production.
+ */
 
 import { futureCount, holdsOf, missesFor, missesOf } from '../../../answers/size/futures';
 import { remembered } from '../../../base/collections/remembered';
@@ -9,14 +12,14 @@ import { grades, type Wish } from '../wish';
 import { flawsOf, unwantedFlaws, wantedGrade } from './grades';
 import { type Odds, Room } from './room';
 
-/** Where no design reaches `recommendedShare`, it is lowered by so much at a time. */
+/** The step by which the required share is lowered if no design reaches `recommendedShare`. */
 const shareStep = 0.05;
 
 const roomOf = remembered(({ cluster }: Found, horizon: string) => new Room(cluster.demand, Number(horizon)));
 
 /**
- * Returns a design that holds in this `share` of the futures, with all resources together. Only where catalogue or
- * budget allow none otherwise, TiDB gets more servers than its own load asks for.
+ * Returns a design whose resources are all enough in this `share` of the futures. TiDB has more servers than its own
+ * load needs only if the catalogue or the budget allows no other design.
  */
 export function* lasting(wish: Wish, cheapest: Found, share: number, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
@@ -29,7 +32,8 @@ export function* lasting(wish: Wish, cheapest: Found, share: number, search: Sea
 
 function* keeping(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
   const { horizon } = wish.options;
-  // `--from` counts for each work alone, and other hardware changes the futures a little, so the files decide.
+  // Check the resulting files, because `--from` counts each work alone, and other hardware changes the futures
+  // slightly.
   for (let stride = 1, { misses } = odds; ; stride *= 2) {
     const attempt = yield* search(withOdds(wish, { ...odds, misses }));
     const missed = attempt.found ? futureCount * (1 - holdsOf(attempt.found.cluster, horizon)) : 0;
@@ -39,18 +43,18 @@ function* keeping(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
   }
 }
 
-/** Returns the wish for a design that keeps these odds. */
+/** Returns the wish for a design that meets these odds. */
 export function withOdds(wish: Wish, odds: Odds): Wish {
   return { ...wish, reserve: odds.room.reserve(odds.misses), odds };
 }
 
-/** Whether a design has all that is asked of a recommended one. */
+/** Returns true if a design meets all requirements for a recommendation. */
 export function isSound(wish: Wish, found: Found): boolean {
   const { horizon } = wish.options;
   return unwantedFlaws(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
 }
 
-/** Returns the sound design to order, or what stands in its way. */
+/** Returns the sound design to order, or the reasons why there is none. */
 export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
   const plain = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
@@ -62,8 +66,8 @@ export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps
 }
 
 /**
- * Where catalogue or budget allow no sound design, the nearest: machines for tests before less room, and less room before
- * machines that are too small even for tests.
+ * Returns the nearest design if the catalogue or the budget allows no sound one. It first accepts machines for tests,
+ * then less spare capacity, and last machines that are too small even for tests.
  */
 export function* nearestDesign(wish: Wish, cheapest: Found, search: Search): Steps<Found> {
   const { horizon } = wish.options;

@@ -1,4 +1,7 @@
-/** Room for what is uncertain: how much more than its middle figure each work asks for in each future. */
+/**
+ * Computes the spare capacity for uncertainty: how far each work (the load on one resource of one component) exceeds
+ * its middle estimate in each future.
+ */
 
 import { futuresFor, missesFor } from '../../../answers/size/futures';
 import { cached, groupBy } from '../../../base/collections/maps';
@@ -8,10 +11,13 @@ import type { Demand } from '../../../model/sizing/demand';
 import type { Work } from '../../../model/sizing/work';
 import { beyondPd } from '../pd-limit';
 
-/** Changes the demand that nodes are counted for. */
+/** A function that changes the demand that nodes are counted for. */
 export type Reserve = (demand: Demand) => Demand;
 
-/** Of the risk of a design. The stores get the larger part: they cost more, and have more resources that can run short. */
+/**
+ * TiDB's fraction of the allowed misses, rounded down. The stores have the rest: they cost more, and more of their
+ * resources can run short.
+ */
 const tidbShare = 0.5;
 
 /** How many of the futures a design may miss. */
@@ -20,32 +26,35 @@ export interface Odds {
   readonly misses: number;
 }
 
-/** How a work differs in one future from its middle figures. */
+/** How a work in one future differs from its middle estimate. */
 interface Change {
-  /** The factor of its load. */
+  /** The factor on the work's load. */
   readonly load: number;
-  /** The factor of the usual capacity of a node. */
+  /** The factor on the usual capacity of a node. */
   readonly usual: number;
-  /** Replaces `Work.copied`. After a failure, the same load falls on other nodes if more of it is writes. */
+  /** The replacement for `Work.copied`. After a failure, the share of writes decides which nodes receive the load. */
   readonly copied: number | undefined;
 }
 
-/** The futures of one cluster. Its factors come from the workload, so they serve for other machines and counts too. */
+/**
+ * The futures of one cluster, as factors. The factors depend on the workload, so they also apply to other machines
+ * and counts.
+ */
 export class Room {
-  /** Each turns the middle figures into those of one future. */
+  /** One function for each future, which turns the middle estimates into those of that future. */
   readonly futures: readonly Reserve[];
-  /** Those in which PD gives too few timestamps. Every design misses them. */
+  /** The futures in which PD issues too few timestamps. Every design misses them. */
   readonly beyondPd: readonly Reserve[];
-  /** The futures by the load on TiDB's CPUs, the heaviest first. */
+  /** The futures, sorted by the load on TiDB's CPUs, heaviest first. */
   readonly byTidbLoad: readonly Reserve[];
-  /** For each work, the factors of its load, the heaviest first. */
+  /** For each work, the factors on its load in all futures, largest first. */
   private readonly factors: ReadonlyMap<string, readonly number[]>;
 
   private readonly reserves = new Map<number, Reserve>();
 
   constructor(demand: Demand, horizon: number) {
     const { stores } = demand.subject;
-    // The limit may be uncertain too.
+    // Divide by the limit, because the limit may be uncertain too.
     const loadOf = (works: readonly Work[]) =>
       sum(works.map((work) => work.amount({ month: horizon, end: 'mid' }, stores) / work.limit));
     const changeOf = (middle: readonly Work[], own: readonly Work[] = []): Change => ({
@@ -77,12 +86,12 @@ export class Room {
     return this.tidbPartOf(missesFor(recommendedShare));
   }
 
-  /** Returns TiDB's part of the `misses` that PD's limit leaves. */
+  /** Returns TiDB's part of the `misses` that remain after those caused by PD's limit. */
   tidbPartOf(misses: number): number {
     return Math.max(0, Math.floor((misses - this.beyondPd.length) * tidbShare));
   }
 
-  /** Raises the load of each work to what it is at most in all futures but its `misses` heaviest. */
+  /** Returns a reserve that raises the load of each work to its maximum over all futures except the `misses` heaviest. */
   reserve(misses: number): Reserve {
     return cached(this.reserves, misses, () =>
       changing((key) => ({ load: Math.max(1, this.factors.get(key)?.[misses] ?? 1) })),
