@@ -1,4 +1,4 @@
-/** `import --update`: new measurements in a plan that exists. */
+/** Implements `import --update`: writes new measurements into an existing plan. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { applyEdits, setPath } from '../../base/text/edit/edit';
@@ -9,7 +9,7 @@ import { asMap } from '../../base/text/tree/walk';
 
 export interface PlanUpdate {
   readonly text: string;
-  /** `before` is absent where the key is new. */
+  /** The changed keys. `before` is absent if the key is new. */
   readonly changes: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
   readonly warnings: readonly Message[];
 }
@@ -21,10 +21,10 @@ const messages = {
   ),
 };
 
-/** The comment by which a measured value is known, in either language. */
+/** Matches the comment that marks a value as measured, in English or Chinese. */
 const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
 
-/** A key is not written while the plan has its own value for one of these: they replace it, or were measured with it. */
+/** Tied keys replace a key or were measured with it. A key is not written if the user has set one of its tied keys. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
   'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
@@ -34,9 +34,9 @@ const tiedKeys: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Takes the measured values of a new import's plan. It replaces those that have the comment of a measurement, and adds
- * those that the old plan lacks. Every other byte stays. A value without that comment is the user's own: it is kept,
- * with a warning. Gives a message if the old text is not a map in valid YAML.
+ * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
+ * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
+ * kept with a warning. Returns a message if the old text is not a valid YAML map.
  */
 export function updatePlan(path: string, oldText: string, newText: string): PlanUpdate | Message {
   const { documents, problems } = parseFile(path, oldText);
@@ -67,7 +67,7 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
   return { text, changes, warnings };
 }
 
-/** The keys of the scalars in maps, such as `workload.qps`. */
+/** Returns the dotted keys of all scalars in block maps, such as `workload.qps`. */
 function keysOf(node: YamlNode | undefined): string[] {
   if (node?.kind !== 'map' || node.flow) return [];
   return node.pairs.flatMap(({ key, value }) =>
@@ -75,7 +75,7 @@ function keysOf(node: YamlNode | undefined): string[] {
   );
 }
 
-/** The pairs on the way to a key, as far as the plan has them. Aliases and merges are not followed. */
+/** Returns the pairs on the path to a key, as far as the plan has them. Aliases and merges are not followed. */
 function pairsTo(text: string, key: string): Pair[] {
   const pairs: Pair[] = [];
   let node = parseFile('plan.yaml', text).documents[0]?.root;
@@ -88,7 +88,7 @@ function pairsTo(text: string, key: string): Pair[] {
   return pairs;
 }
 
-/** From the value to the end of its comment, if the key has a measured value. */
+/** Returns a measured value with its comment and their range, or undefined if the key has no measured value. */
 function measuredAt(text: string, key: string) {
   const node = pairsTo(text, key)[key.split('.').length - 1]?.value;
   if (node?.kind !== 'scalar') return undefined;
@@ -98,7 +98,7 @@ function measuredAt(text: string, key: string) {
   return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
 }
 
-/** The key, or the one above it, whose value the user wrote in such a way that a line cannot be set below it. */
+/** Returns the key, or an ancestor, whose value the user wrote in a form that cannot be edited line by line. */
 function ownKey(text: string, key: string): string | undefined {
   if (measuredAt(text, key) !== undefined) return undefined;
   const names = key.split('.');
@@ -110,7 +110,7 @@ function ownKey(text: string, key: string): string | undefined {
   return index < 0 ? undefined : names.slice(0, index + 1).join('.');
 }
 
-/** Undefined if the value would not stand at the end of a line, where its comment belongs. */
+/** Adds a key to the text. Returns undefined if the value would not end its line, because its comment must follow there. */
 function withKey(text: string, key: string, valueAndComment: string): string | undefined {
   const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
   const mark = 'REGIONWISE_VALUE';

@@ -1,4 +1,4 @@
-/** Imported tables as the plan's `workload`. */
+/** Writes imported tables as the plan's `workload`. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
@@ -41,17 +41,20 @@ const messages = {
   ),
 };
 
-/** `design` reads the plan again for each cluster that it tries, and small tables change little. */
+/**
+ * The most tables that a plan lists. `design` reads the plan again for each cluster that it tries, and small tables
+ * matter little.
+ */
 const mostListed = 500;
 const mostNamed = 5;
 
 /**
- * What TiKV adds to the values of a row or an index entry: a key of 19 bytes and a version of 8. The bounds are assumptions:
- * TiDB's statistics may count a part of it, and long rows have a second entry.
+ * The bytes that TiKV adds to a row or an index entry: a key of 19 and a version of 8. The bounds are assumptions:
+ * TiDB's statistics may already count a part of them, and long rows have a second entry.
  */
 const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
 
-/** The YAML below `workload:`, indented by two spaces. Empty without tables. */
+/** Returns the YAML lines below `workload:`, indented by two spaces. Empty if there are no tables. */
 export function workloadLines(tables: readonly ImportedTable[], language: Language): string[] {
   if (tables.length === 0) return [];
   const format = formatIn(language);
@@ -84,7 +87,7 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
   return lines.map((line) => `  ${line}`);
 }
 
-/** One copy with indexes, before compression. */
+/** Returns the size of one copy of a table with its indexes, before compression. */
 function logicalBytes({
   rows,
   rowBytes,
@@ -100,7 +103,7 @@ function logicalBytes({
   const unreported = times(exactly(dataBytes === undefined ? entries : 0), indexEntryBytes);
   if (countedBy === 'innodb')
     return add([times(exactly(reported), otherSizes.innodbSize.factor), unreported]);
-  // Without a count of rows, they are taken to have 200 bytes.
+  // If the number of rows is unknown, a row is assumed to have 200 bytes.
   const keys = (rows ?? reported / 200) + (dataBytes === undefined ? 0 : entries);
   return add([exactly(reported), times(exactly(keys), keyBytes), unreported]);
 }
@@ -132,7 +135,7 @@ function tableLine(table: ImportedTable): string {
   return `  - { ${pairs.join(', ')} }`;
 }
 
-/** One warning for each cause of a hot Region. It names the largest tables. */
+/** Returns one warning for each cause of a hot Region. Each warning names the largest affected tables. */
 export function hotKeyWarnings(tables: readonly ImportedTable[]): Message[] {
   const sorted = largestFirst(tables);
   return [messages.autoIncrement, messages.sequential, messages.rowId].flatMap((template) => {

@@ -1,4 +1,4 @@
-/** Answers to the questions about a new cluster, read one by one. */
+/** Parses the answers to the questions about a new cluster. */
 
 import { type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -7,10 +7,10 @@ import { parseQuantity } from '../../base/units/parse-quantity';
 import { isNameFor } from '../../workspace/names';
 import { type Names, platforms, replicas, type Survival, survivals, type Wishes } from './wishes';
 
-/** By the name of the question, as typed or chosen; what is not there is still to be asked. */
+/** The typed or chosen answers, by the name of the question. A missing answer has yet to be asked for. */
 export type Answers = Readonly<Partial<Record<keyof Wishes, string>>>;
 
-/** More are not made up by hand. */
+/** The most machines that `new` lays out. Larger clusters are not designed by hand. */
 export const machinesMost = 300;
 const zonesMost = 9;
 
@@ -36,7 +36,10 @@ export function readPlatform(text: string): Result<Wishes['platform']> {
   return value === undefined ? refused(messages.platform) : { ok: true, result: value };
 }
 
-/** A number, or the addresses themselves; on Kubernetes the Nodes have names of their own. */
+/**
+ * Parses a number of machines, or a list of addresses. Kubernetes accepts only a number, because Nodes have their own
+ * names.
+ */
 export function readMachines(text: string, platform: Wishes['platform']): Result<Names> {
   const isName = (name: string) =>
     platform === 'tiup' && isNameFor('host', name) && /[A-Za-z:]|\d+\.\d+\.\d+\.\d+/.test(name);
@@ -74,7 +77,7 @@ function readNames(text: string, { most, isName, wrong }: NameKind): Result<Name
   return { ok: true, result: { count: given.length, given } };
 }
 
-/** What so many machines and zones cannot survive is refused, with what they can. */
+/** Parses the failure to survive. Refuses one that these machines and zones cannot survive, and says what they can. */
 export function readSurvival(text: string, machines: Names, zones: Names): Result<Survival> {
   const value = survivals.find((survival) => survival === text.trim().toLowerCase());
   if (value === undefined) return refused(messages.survive);
@@ -82,18 +85,18 @@ export function readSurvival(text: string, machines: Names, zones: Names): Resul
     return refused(messages.fewMachines, { machines: machines.count });
   }
   if (value === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
-  // With three machines the loss of one is borne at no further cost.
+  // With three machines, surviving the loss of one costs nothing extra.
   return { ok: true, result: value === 'nothing' && machines.count >= replicas ? 'machine' : value };
 }
 
-/** Kept as it is written, for the plan. */
+/** Checks an amount of data, and returns it as written, for the plan. */
 export function readData(text: string): Result<string> {
   const read = parseQuantity(text, 'bytes');
   const isAmount = read.ok && read.value.mid > 0 && read.value.mid <= 1e18;
   return isAmount ? { ok: true, result: text.trim() } : refusedData(text);
 }
 
-/** Says that a text is no amount of data. */
+/** Returns the refusal for a text that is not an amount of data. */
 export function refusedData(text: string): Result<never> {
   return refused(messages.data, { text });
 }

@@ -1,4 +1,4 @@
-/** A new cluster from answers: the next question, or the files once all are answered. */
+/** Runs the questions of `new`: returns the next question, or the files once all are answered. */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -19,9 +19,9 @@ import type { Wishes } from './wishes';
 
 export interface StarterOptions {
   readonly language: Language;
-  /** Of the topology; without it, a usual one that is free. */
+  /** The file name of the topology. By default, a usual name that is not taken. */
   readonly name?: string;
-  /** Files that are there already. */
+  /** The names of the files that already exist. */
   readonly taken?: readonly string[];
 }
 
@@ -35,7 +35,7 @@ const messages = {
   tooMuch: tr('{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.'),
 };
 
-/** Reads the answers in the order of the questions, and asks where the first is missing or cannot be. */
+/** Reads the answers in order, and returns the first question whose answer is missing or invalid, or else the files. */
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
   const { language } = options;
   const ask = (id: keyof Wishes, { problem }: Unread, known: Partial<Wishes> = {}) => ({
@@ -65,7 +65,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   });
 }
 
-/** An answer that is missing has no problem. */
+/** An answer that could not be read. `problem` is absent if the answer is missing. */
 interface Unread {
   readonly problem?: Message;
 }
@@ -77,7 +77,7 @@ function read<T>(
   return text === undefined ? { ok: false } : reader(text);
 }
 
-/** `topology.yaml`, or `topology-2.yaml` and so on: the first that is free together with its plan. */
+/** Returns `topology.yaml`, `topology-2.yaml` and so on: the first name that is free, and whose plan's name is free. */
 function freeName(usual: string, taken: readonly string[]): string {
   const names = new Set(taken.map((name) => name.toLowerCase()));
   const isFree = (name: string) => !names.has(name) && !names.has(planPath(name));

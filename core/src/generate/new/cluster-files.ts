@@ -14,16 +14,16 @@ import type { Platform, Purpose } from './wishes';
 
 export interface ClusterText {
   readonly platform: Platform;
-  /** Of the topology. That of its plan follows from it. */
+  /** The file name of the topology. The name of the plan is derived from it. */
   readonly name: string;
   readonly purpose: Purpose;
-  /** Read only for Kubernetes. */
+  /** The resources of the Pods. Used only for Kubernetes. */
   readonly pods: Pods;
-  /** The plan without its heading and `hosts`. */
+  /** The lines of the plan, without its heading and `hosts`. */
   readonly planLines: readonly string[];
 }
 
-/** The topology, then its plan. */
+/** Returns the topology, then its plan. */
 export function clusterFiles(
   layout: Layout,
   { platform, name, purpose, pods, planLines }: ClusterText,
@@ -41,7 +41,7 @@ export function clusterFiles(
   ];
 }
 
-/** The section `hosts`. The place of a store is in its labels; of a machine without one only the plan can tell. */
+/** Returns the plan's section `hosts`, which locates the machines without a store. Stores have labels in the topology. */
 function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
   const lines = machines
     .filter(({ tikv, tiflash }) => !tikv && !tiflash)

@@ -1,4 +1,4 @@
-/** A simulated failure as a scenario that expects no worse an outcome. */
+/** Writes a simulated failure as a scenario that expects the same outcome or a better one. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { partName } from '../../model/results/names';
@@ -19,12 +19,12 @@ export interface SimulatedFailure {
   readonly parts: readonly string[];
   readonly how?: string | undefined;
   readonly writes?: boolean | undefined;
-  /** The parts come back only because service would not return otherwise. */
+  /** True if the parts are healed only because service would not return otherwise. */
   readonly isHealAdded: boolean;
   readonly result: SimulateResult;
 }
 
-/** `file`: the path of the topology from the scenario's folder. */
+/** Returns the scenario. `file` is the path of the topology, relative to the scenario's folder. */
 export function failureDraft(failure: SimulatedFailure, file: string, language: Language): ScenarioDraft {
   const { parts, how = 'crash', writes, isHealAdded, result } = failure;
   const { healsMs, seed, verdict, outcome } = result;
@@ -52,10 +52,10 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
   return { name, title, text: `${lines.join('\n')}\n` };
 }
 
-/** So many parts give the file its name. */
+/** The most parts that appear in the file's name. */
 const namedMost = 3;
 
-/** Upper limits, so that a better cluster passes too. */
+/** Returns the expectations as upper limits, so that a better cluster passes too. */
 function expectations({ result, isHealAdded }: SimulatedFailure): string[] {
   const { lost, unavailable, client, healsMs = 0, curve } = result;
   const lastingMs = healsMs / 2;
@@ -74,13 +74,13 @@ function shareLimit(share: number): string {
   return share === 0 ? '"= 0"' : `"<= ${Math.min(1000, Math.ceil(share * 1000)) / 10} %"`;
 }
 
-/** Rounded up to a second. */
+/** Formats a duration, rounded up to a second. */
 function duration(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
   return seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
 }
 
-/** A name from a file may hold a line break. */
+/** Returns a one-line comment. Whitespace is collapsed, because a name from a file may contain a line break. */
 function comment(text: string): string {
   return `# ${text.replace(/\s+/g, ' ')}`;
 }

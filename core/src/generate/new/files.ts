@@ -1,4 +1,4 @@
-/** The files of a new cluster: a topology and its plan. */
+/** Builds the files that `new` writes, a topology and its plan, and chooses the size of the disks. */
 
 import { wantedLosses } from '../../answers/judge/losses';
 import { fewest } from '../../base/collections/fewest';
@@ -16,7 +16,7 @@ import { type Layout, layOut } from './layout';
 import { comment } from './messages';
 import type { Wishes } from './wishes';
 
-/** Of the topology, where the user gives none. */
+/** The default file names of the topology. */
 export const usualNames = { tiup: 'topology.yaml', kubernetes: 'tidb-cluster.yaml' } as const;
 
 export interface StarterFile {
@@ -26,14 +26,17 @@ export interface StarterFile {
 
 export type StarterFiles =
   | { readonly ok: true; readonly topology: StarterFile; readonly plan: StarterFile }
-  /** The data need more machines: so many are enough. Undefined above `machinesMost`. */
+  /** The data needs more machines. `machines` is the number that is enough, or undefined if that exceeds `machinesMost`. */
   | { readonly ok: false; readonly machines: number | undefined };
 
 /** TiDB's documentation advises no larger disk for one store. */
 const largestDiskBytes = 4e12;
 const usualDiskBytes = [500e9, 750e9, 1e12, 1.5e12, 2e12, 3e12, largestDiskBytes];
 
-/** `name`: of the topology; that of its plan follows from it. */
+/**
+ * Returns the files, with disks that are large enough. `name` is the topology's file name; the plan's name is derived
+ * from it.
+ */
 export function starterFiles(wishes: Wishes, name: string, language: Language): StarterFiles {
   const diskBytes = diskOf(wishes);
   if (diskBytes === undefined) return { ok: false, machines: machinesFor(wishes) };
@@ -41,7 +44,7 @@ export function starterFiles(wishes: Wishes, name: string, language: Language): 
   return { ok: true, topology: { name, text: topology.text }, plan: { name: plan.path, text: plan.text } };
 }
 
-/** The topology alone, its volumes of a usual size: made at once. */
+/** Returns only the topology, with volumes of a default size. This is fast, because no disk is sized. */
 export function starterTopology(wishes: Wishes, name: string, language: Language): string {
   const [topology] = write(wishes, name, undefined, language);
   return topology.text;
@@ -94,7 +97,7 @@ function planLinesOf(
   ];
 }
 
-/** The fewest machines whose files the judge accepts. */
+/** Returns the fewest machines whose files the judge accepts. */
 function machinesFor(wishes: Wishes): number | undefined {
   const given = wishes.machines.count;
   return fewest(
@@ -105,9 +108,9 @@ function machinesFor(wishes: Wishes): number | undefined {
 }
 
 /**
- * Returns the bytes of the smallest usual disk that is enough even if the data compresses badly, else of the largest if it
- * is enough at the usual compression. Either must have room to repair a loss. Undefined where the cluster needs
- * more stores.
+ * Returns the size in bytes of the smallest usual disk that is enough even if the data compresses badly. Falls back
+ * to the largest disk if that is enough at the usual compression. The disk must have room to repair a loss. Returns
+ * undefined if the cluster needs more stores.
  */
 function diskOf(wishes: Wishes): number | undefined {
   const isEnough = (diskBytes: number, end: End) => {

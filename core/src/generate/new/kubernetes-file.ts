@@ -1,4 +1,4 @@
-/** The TidbCluster for TiDB Operator, with the reason for each setting. */
+/** Writes the TidbCluster manifest for TiDB Operator, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -15,22 +15,22 @@ import { type Purpose, replicas } from './wishes';
 const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
 
-/** PD's location label for a level. TiDB finds the closest replica only by `zone`, which TiDB Operator translates. */
+/** Returns PD's location label for a level. Close reads need the short name `zone`, which TiDB Operator translates. */
 export function storeLabel({ readsClose }: Layout, level: string): string {
   if (readsClose) return level;
   return level === 'host' ? hostKey : `topology.kubernetes.io/${level}`;
 }
 
-/** What one Pod of each component gets. */
+/** The resources of one Pod of each component. */
 export type Pods = Readonly<
   Record<'pd' | 'tikv' | 'tidb', Resources> & Partial<Record<SizedRole, Resources>>
 >;
 
-/** The Pods of `new`. `diskBytes` is left out where it is still to be found. */
+/** Returns the Pods that `new` writes. `diskBytes` is undefined if the disk has not been sized yet. */
 export function usualPods(diskBytes: number | undefined): Pods {
   return {
     pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
-    // What the system leaves of the least Node for production, with 16 cores and 64 GiB.
+    // The smallest production Node has 16 cores and 64 GiB. This is what remains after the system's share.
     tikv: { cpu: 15, memory: '57Gi', storage: volume(diskBytes) },
     tidb: { cpu: 4, memory: '16Gi' },
   };
@@ -133,7 +133,7 @@ export function kubernetesFile(
   ].join('\n');
 }
 
-/** `spec.tiflash` with the nodes of one mode. The operator gives them the labels of their Nodes. */
+/** Returns `spec.tiflash` for the nodes of one mode. TiDB Operator labels them with the labels of their Nodes. */
 function tiflashLines(
   layout: Layout,
   mode: TiFlashMode,
@@ -169,7 +169,7 @@ function tiflashLines(
   ];
 }
 
-/** TiProxy has releases of its own, so it cannot take the cluster's version. */
+/** Returns `spec.tiproxy`. TiProxy has its own releases, so it cannot use the cluster's version. */
 function tiproxyLines(count: number, pod: Resources): readonly string[] {
   return [...componentHead('tiproxy', count, ['    version: v1.3.2']), ...resources(pod), '    config: {}'];
 }
@@ -190,7 +190,10 @@ function ticdcLines(
   ];
 }
 
-/** Source: TiDB Operator v1.6, examples/basic/tidb-monitor.yaml. Grafana and the helpers request nothing. */
+/**
+ * Returns the TidbMonitor. Grafana and the helper containers request no resources. Source: TiDB Operator v1.6,
+ * examples/basic/tidb-monitor.yaml.
+ */
 function monitorLines(
   { storage, ...pod }: Resources,
   version: string,
@@ -240,7 +243,7 @@ interface Resources {
   readonly storage?: string;
 }
 
-/** As much is reserved as may be used. */
+/** Returns the resources of a Pod, with requests equal to limits. */
 function resources({ cpu, memory, storage }: Resources): readonly string[] {
   const own = [`      cpu: "${cpu}"`, `      memory: ${memory}`];
   return [
@@ -252,7 +255,7 @@ function resources({ cpu, memory, storage }: Resources): readonly string[] {
   ];
 }
 
-/** In the unit that manifests have; never less than asked for. */
+/** Formats a volume size for a manifest, rounded up to a multiple of 10 Gi. */
 function volume(bytes = 500e9): string {
   return `${Math.ceil(bytes / 1024 ** 3 / 10) * 10}Gi`;
 }

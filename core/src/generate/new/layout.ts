@@ -1,4 +1,4 @@
-/** Which machine of a new cluster runs what. */
+/** Lays out the machines of a new cluster: their zones, their addresses and the components on each. */
 import { newestLts } from '../../base/facts/versions';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -7,9 +7,9 @@ import { replicas, type Wishes } from './wishes';
 export interface Machine {
   readonly address: string;
   readonly zone: string;
-  /** Given only where the machines stand in several. */
+  /** Set only if the machines are in several regions. */
   readonly region?: string | undefined;
-  /** Given only where the copies are spread over the racks of one zone. */
+  /** Set only if the copies are spread over the racks of one zone. */
   readonly rack?: string | undefined;
   readonly pd: boolean;
   readonly tidb: boolean;
@@ -21,40 +21,40 @@ export interface Machine {
 }
 
 export interface Layout {
-  /** Zone by zone. */
+  /** The machines, ordered by zone. */
   readonly machines: readonly Machine[];
   readonly zones: readonly string[];
   /**
-   * The copies are spread over the zones, each of which has as many stores. With fewer than three zones one of them always
-   * holds a majority of the copies, and labels for zones would promise what is not there.
+   * True if the copies are spread over the zones, which all have the same number of stores. With fewer than three
+   * zones, one zone always holds a majority of the copies, so zone labels would promise a safety that does not exist.
    */
   readonly hasZones: boolean;
-  /** TiDB reads from the replica in its own zone. */
+  /** True if TiDB reads from the replica in its own zone. */
   readonly readsClose?: boolean;
-  /** TiKV shares machines with TiDB. */
+  /** True if TiKV shares machines with TiDB. */
   readonly isShared: boolean;
-  /** Machines with TiKV. */
+  /** The number of machines with TiKV. */
   readonly stores: number;
-  /** Of all data, where there are enough stores. */
+  /** The number of copies of all data, if there are enough stores. */
   readonly copies: number;
   /** The level at which PD never puts two copies together. */
   readonly isolation: 'host' | 'rack' | 'zone' | 'region';
   readonly version: string;
-  /** Given where each machine of TiKV runs several stores. */
+  /** The TiKV machine and its number of stores. Set only if each such machine runs several stores. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
-  /** What a TiDB server may take of a machine that also runs PD. */
+  /** The memory limit of a TiDB server on a machine that also runs PD. */
   readonly tidbMemoryBytes?: number | undefined;
-  /** Of each TiFlash node. */
+  /** The disk size of each TiFlash node. */
   readonly tiflashDiskBytes?: number | undefined;
 }
 
-/** Source: TiDB documentation, tiproxy-overview. */
+/** TiDB's `graceful-wait-before-shutdown` behind TiProxy. Source: TiDB documentation, tiproxy-overview. */
 export const gracefulSeconds = 15;
 
-/** One machine in so many serves SQL, the others hold data. */
+/** One in this many machines serves SQL, and the others hold data. */
 const machinesPerTidb = 4;
 
-/** Lays out any number of machines from 1, over at most as many zones. */
+/** Lays out one or more machines. There must not be more zones than machines. */
 export function layOut({
   platform,
   machines,
@@ -65,7 +65,7 @@ export function layOut({
   const sizes = names.map((_, at) => share(machines.count, names.length, at));
   const least = Math.min(...sizes);
   const places = sizes.flatMap((size, zone) => Array.from({ length: size }, (_, at) => ({ zone, at })));
-  // Machines without data: they run PD and TiDB, as long as enough are left for the copies.
+  // PD and TiDB run on machines without data, as long as enough machines remain for the copies.
   const isShared = hasZones ? least < 2 : machines.count < 2 * replicas;
   const apart = hasZones
     ? Math.max(1, Math.floor(least / machinesPerTidb))
@@ -74,7 +74,7 @@ export function layOut({
   const roles = places.map(({ zone, at }, index) => {
     const position = hasZones ? at : index;
     const isFirst = hasZones ? at === 0 : index < replicas;
-    // What a zone has more than the others holds no data: they would fill up first.
+    // The extra machines of a larger zone hold no data, because the smaller zones would fill up first anyway.
     const isSurplus = hasZones && at >= least;
     if (isTrial) return { pd: index === 0, tidb: index === 0, tikv: index === machines.count - 1 };
     return {
@@ -102,17 +102,17 @@ export function layOut({
   };
 }
 
-/** Of the machine `at` in a zone, both from 0. */
+/** Returns an example address for machine `at` of a zone. Both indexes start at 0. */
 export function exampleAddress(zone: number, at: number): string {
   return `10.${Math.floor(at / 254)}.${zone + 1}.${(at % 254) + 1}`;
 }
 
-/** The name of a zone, from 0. */
+/** Returns an example name for the zone with index `at`. */
 export function exampleZone(platform: Wishes['platform'], at: number): string {
   return platform === 'tiup' ? `z${at + 1}` : `zone-${'abcdefghi'.charAt(at)}`;
 }
 
-/** Of `total` in `parts`, as even as can be, the larger ones first. */
+/** Returns the size of part `at` if `total` is divided into `parts` as evenly as possible, with the larger parts first. */
 export function share(total: number, parts: number, at: number): number {
   return Math.floor(total / parts) + (at < total % parts ? 1 : 0);
 }

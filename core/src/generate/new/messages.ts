@@ -1,4 +1,4 @@
-/** The comments in the files of a new cluster. */
+/** Provides the comments that are written into the files of a new cluster. */
 import { type Arguments, type Language, message, render, tr } from '../../base/messages/message';
 import { wrapped } from '../../model/results/width';
 
@@ -74,7 +74,7 @@ const words = {
   failover: tr('No Pods in place of failed ones: the spread would leave them Pending.'),
 };
 
-/** The first comment of a topology, by what it survives. */
+/** The key of a topology's first comment, by the failure that the cluster survives. */
 export const survivalWords = {
   region: 'survivesRegion',
   zone: 'survivesZone',
@@ -83,10 +83,10 @@ export const survivalWords = {
   nothing: 'survivesNothing',
 } as const;
 
-/** Columns of a line of comment at most. */
+/** The maximum width of a comment line, in columns. */
 const columnsMost = 100;
 
-/** A comment at a column, in lines. */
+/** Returns a comment as wrapped lines, indented to `column`. */
 export function comment(
   word: keyof typeof words,
   language: Language,

@@ -1,4 +1,4 @@
-/** A question with choices, as `new` and `design` define it and as a client shows it. */
+/** Defines a question with choices, as `new` and `design` declare it and as a client shows it. */
 import {
   type Language,
   type Message,
@@ -21,26 +21,26 @@ export interface QuestionRow<Text = Template> {
   readonly id: string;
   readonly title: Text;
   readonly choices: readonly Choice<Text>[];
-  /** The value of the default choice. */
+  /** The value of the choice that is suggested. */
   readonly suggested: string;
-  /** What else may be typed; absent if only the choices are valid. */
+  /** A hint on what else may be typed. Absent if only the choices are valid. */
   readonly hint?: Text;
 }
 
 export interface Question extends QuestionRow<string> {
-  /** Why the last answer was refused. */
+  /** The reason why the last answer was refused. */
   readonly problem?: string;
   /** The number of this question. Invariant: 1 <= step <= steps. */
   readonly step: number;
   readonly steps: number;
 }
 
-/** A choice. Without a label, it shows its value. */
+/** Returns a choice. Without a label, the choice shows its value. */
 export function choice(value: string, label: Template = verbatim(value), detail: Template = tr('')): Choice {
   return { value, label, detail };
 }
 
-/** Renders a row. `ids` are those of all questions, in the order in which they are asked. */
+/** Renders a question. `ids` lists all questions in the order in which they are asked. */
 export function toQuestion(
   { id, title, choices, suggested, hint }: QuestionRow,
   ids: readonly string[],

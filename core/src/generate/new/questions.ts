@@ -1,14 +1,14 @@
-/** The questions of `new`. */
+/** Lists the questions of `new`. */
 import { type Template, tr } from '../../base/messages/message';
 import { choice, type QuestionRow } from './question';
 import { replicas, type Wishes } from './wishes';
 
-/** A question, given the answers before it. */
+/** A function that builds a question from the earlier answers. */
 type RowOf = (known: Partial<Wishes>) => Omit<QuestionRow, 'id'>;
 
 const plain = (value: string, detail: Template) => choice(value, undefined, detail);
 
-/** In the order in which they are asked. */
+/** The questions, in the order in which they are asked. */
 export const questions: Readonly<Record<keyof Wishes, RowOf>> = {
   platform: () => ({
     title: tr('Where will TiDB run?'),

@@ -1,4 +1,4 @@
-/** Scenarios to start from. They name what the cluster has, so each runs as it is. */
+/** Writes starter scenarios. They name real parts of the cluster, so each runs without edits. */
 
 import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -18,7 +18,7 @@ import {
 } from './write-drafts';
 
 export interface ScenarioDraft {
-  /** For the name of its file: `zone-outage`. */
+  /** The base of the file's name, such as `zone-outage`. */
   readonly name: string;
   readonly title: string;
   readonly text: string;
@@ -37,7 +37,10 @@ const neverDown = '{ unavailable: "= 0", from: 0 s }';
 const allAccepted = '{ accepted: "> 99 %" }';
 const isRepaired = '{ degraded: "= 0", at: end }';
 
-/** `file`: the path of the topology from the scenario's folder. None for a cluster without stores, and none that the plan lacks a key for. */
+/**
+ * Returns the starter scenarios, except those that need a key that the plan lacks. A cluster without stores has none.
+ * `file` is the path of the topology, relative to the scenario's folder.
+ */
 export function scenarioDrafts(
   cluster: Cluster,
   file: string,

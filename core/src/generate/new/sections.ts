@@ -1,10 +1,10 @@
-/** The parts that `new`, `design` and `import` all write into a TiUP topology or a manifest. */
+/** Writes the parts of a TiUP topology or a manifest that `new`, `design` and `import` share. */
 
 import type { Role } from '../../base/facts/roles';
 import { stringText } from '../../base/text/edit/render';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 
-/** Returns the section of a topology with the servers of a role. `lines` has them all, each beginning with its `hostLine`. */
+/** Returns the section of a topology for a role. `lines` contains all its servers, each beginning with its `hostLine`. */
 export function serverSection(role: Role, lines: readonly string[]): string[] {
   return [`${sectionOfRole(role)?.name}:${lines.length === 0 ? ' []' : ''}`, ...lines];
 }
@@ -14,7 +14,7 @@ export function hostLine(host: string): string {
   return `  - host: ${stringText(host)}`;
 }
 
-/** Returns the lines of an object of TiDB Operator 1 up to the end of its name. */
+/** Returns the first lines of a TiDB Operator 1 object, up to its name and namespace. */
 export function objectHead(kind: 'TidbCluster' | 'TidbMonitor', name: string, namespace: string): string[] {
   const head = [
     'apiVersion: pingcap.com/v1alpha1',
@@ -25,7 +25,7 @@ export function objectHead(kind: 'TidbCluster' | 'TidbMonitor', name: string, na
   return namespace === '' ? head : [...head, `  namespace: ${stringText(namespace)}`];
 }
 
-/** Returns the first lines of a component in a TidbCluster. `between` stands above its number of Pods. */
+/** Returns the first lines of a component in a TidbCluster. The lines of `between` are placed above `replicas`. */
 export function componentHead(role: Role, replicas: number, between: readonly string[] = []): string[] {
   const image = role === 'pump' ? 'tidb-binlog' : role;
   return [`  ${role}:`, `    baseImage: pingcap/${image}`, ...between, `    replicas: ${replicas}`];

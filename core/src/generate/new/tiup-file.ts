@@ -1,4 +1,4 @@
-/** The topology for TiUP, with the reason for each setting. */
+/** Writes the topology for TiUP, with the reason for each setting. */
 
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -110,7 +110,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
   ].join('\n');
 }
 
-/** `region: east, zone: z1`, or `rack: rack1`. */
+/** Returns the location labels of a machine, such as `region: east, zone: z1` or `rack: rack1`. */
 export function placeLabels({ region, zone, rack }: Machine): string {
   if (rack !== undefined) return `rack: ${rack}`;
   return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
@@ -118,7 +118,10 @@ export function placeLabels({ region, zone, rack }: Machine): string {
 
 const mib = 1024 ** 2;
 
-/** Source: TiDB documentation, hybrid-deployment-topology. The memory limit is TiKV's default, 75 %, of the share. */
+/**
+ * Returns the settings that divide a machine between its stores. The memory limit is TiKV's default of 75 % of a
+ * store's share. Source: TiDB documentation, hybrid-deployment-topology.
+ */
 function shareLines({ stores, cpuCores, memoryBytes, diskBytes }: NonNullable<Layout['split']>): string[] {
   const each = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
   return [
@@ -143,7 +146,7 @@ function modeLines({ tiflash }: Machine, layout: Layout): string[] {
   ];
 }
 
-/** The location labels, the widest first. */
+/** Returns the location labels, widest first. */
 export function levelsOf({ hasZones, machines }: Layout): string[] {
   if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
@@ -167,7 +170,8 @@ function replicationLines(
     `    replication.max-replicas: ${copies}`,
     ...format(hasZones ? 'zoneLevels' : inOneZone, 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
-    // With as many machines as copies it would keep PD from nothing and be told as a risk, unless they have several stores.
+    // With one store on each of as many machines as copies, isolation changes nothing and would be reported as a
+    // risk.
     ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),
   ];
 }

@@ -1,4 +1,4 @@
-/** What somebody wants of a new cluster, as far as its files depend on it. */
+/** Defines the user's requirements for a new cluster, as far as they affect its files. */
 
 export const platforms = ['tiup', 'kubernetes'] as const;
 export type Platform = (typeof platforms)[number];
@@ -12,20 +12,20 @@ export interface Wishes {
   readonly machines: Names;
   readonly zones: Names;
   readonly survive: Survival;
-  /** One copy with its indexes, as a plan writes it: `500 GB`. */
+  /** The size of one copy with its indexes, in a plan's notation, such as `500 GB`. */
   readonly data: string;
 }
 
-/** What the comments in a topology tell of the wishes. */
+/** The requirements that the comments in a topology mention. */
 export interface Purpose extends Pick<Wishes, 'machines' | 'zones'> {
   readonly survive: Survival | 'rack' | 'region';
 }
 
-/** Addresses of machines or names of zones; where only their number was given, they are made up. */
+/** The addresses of machines or the names of zones. If only their number was given, example names are generated. */
 export interface Names {
   readonly count: number;
   readonly given?: readonly string[];
 }
 
-/** Copies of all data where the loss of one must be borne: two of three are a majority. */
+/** The number of copies needed to survive the loss of one: two of three are a majority. */
 export const replicas = 3;

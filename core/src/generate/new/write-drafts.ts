@@ -1,4 +1,4 @@
-/** The usual scenarios with writes, as lines of a scenario file, and what they need of the plan. */
+/** Writes the usual scenarios with writes as lines of a scenario file, and checks that the plan has the keys they need. */
 
 import { tr } from '../../base/messages/message';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -9,14 +9,14 @@ export const writeTitles = {
 };
 
 export interface BulkLoad {
-  /** Without it, the rows spread evenly over all data. */
+  /** The table to write into. By default, the rows are spread evenly over all data. */
   readonly table?: string | undefined;
-  /** Both with their units, as a scenario has them. */
+  /** The rate and the duration include their units, as in a scenario file. */
   readonly rate: string;
   readonly duration: string;
 }
 
-/** What is suggested. */
+/** The suggested bulk load. */
 export const bulkLoad: BulkLoad = { rate: '20 MB/s', duration: '1 h' };
 
 export const growthLines: readonly string[] = ['writes: plan', 'until: 1 year'];
@@ -29,17 +29,17 @@ export function bulkLoadLines({ table, rate, duration }: BulkLoad): string[] {
   return ['events:', `  - { at: 0 s, do: write,${into} rate: ${speed}, for: ${time} }`, `until: ${time}`];
 }
 
-/** Quoted where YAML could take it for something else. */
+/** Returns a text as a YAML scalar, quoted if YAML could misread it. */
 export function scalar(text: string): string {
   return /^[a-z][\w./=-]*$/i.test(text) ? text : JSON.stringify(text);
 }
 
-/** The names of the plan's tables. */
+/** Returns the names of the plan's tables. */
 export function tableNames(plan: Plan | undefined): string[] {
   return plan?.workload.tables.flatMap(({ name }) => name?.value ?? []) ?? [];
 }
 
-/** The key that the plan lacks for its growth, or its load, to be simulated. */
+/** Returns the key that the plan must have before its growth or load can be simulated, or undefined if none is missing. */
 export function missingKey(plan: Plan | undefined, subject: 'growth' | 'load'): string | undefined {
   const { data, tables = [], growth, qps } = plan?.workload ?? {};
   if (subject === 'load') return (qps ?? plan?.observed.ingest) === undefined ? 'workload.qps' : undefined;

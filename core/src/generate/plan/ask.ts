@@ -28,15 +28,15 @@ const messages = {
 };
 
 export interface AskOptions {
-  /** Of the plan; empty if there is none. */
+  /** The text of the plan. Empty if there is no plan. */
   readonly text: string;
   readonly answers: Answers;
-  /** Asks only for these keys, also if a file has their values, and for what is open below them. */
+  /** Limits the questions to these keys, even if a file has their values, and to the open keys below them. */
   readonly keys?: readonly string[] | undefined;
   readonly language: Language;
 }
 
-/** The table of all questions. Answers may open or close later ones. */
+/** Returns all questions. An answer may open or close later questions. */
 export function allQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
   const described = describeCluster(planned.cluster, planned.plan);
   return [
@@ -54,13 +54,13 @@ const sizingKeys = ['workload.data', 'workload.qps', 'hardware.tikv.disk', 'hard
 
 export type SizingKey = (typeof sizingKeys)[number];
 
-/** The keys without which a cluster cannot be sized, as far as no file has them. */
+/** Returns the keys that sizing needs and that no file has. */
 export function missingSizingKeys(planned: PlannedCluster): SizingKey[] {
   const rows = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned)];
   return sizingKeys.filter((key) => rows.some(({ id, isOpen }) => id === key && isOpen));
 }
 
-/** The first question whose answer is missing or refused, or else the plan's text with all answers. */
+/** Returns the first question whose answer is missing or refused, or else the plan's text with all answers. */
 export function askPlan(
   planned: PlannedCluster,
   { text, answers, keys, language }: AskOptions,

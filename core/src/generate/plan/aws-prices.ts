@@ -1,4 +1,4 @@
-/** What machines, volumes and services cost at the list prices of AWS. */
+/** Computes what machines, volumes and services cost at the list prices of AWS. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { sum } from '../../base/collections/sum';
@@ -20,10 +20,10 @@ const advisedSpeeds: Readonly<Record<string, typeof tiflashSpeed>> = {
   tiflash: tiflashSpeed,
 };
 
-/** As a plan writes them under `prices`. */
+/** The list prices in the notation of a plan's `prices`. */
 export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3PerGib} USD/GiB/month` };
 
-/** Returns USD a month. AWS sells whole GiB. */
+/** Returns the cost of a volume in USD a month. AWS sells whole GiB. */
 export function volumeCost({ gigabytes, iops, mibps }: Volume): number {
   return (
     Math.ceil((gigabytes * 1e9) / gib) * gp3.perGib +
@@ -33,8 +33,8 @@ export function volumeCost({ gigabytes, iops, mibps }: Volume): number {
 }
 
 /**
- * Returns the cheapest instance that has the cores and the memory of a machine, with USD a month for it and a volume for each
- * of the `disks`. A machine that is larger than any instance of the list is priced as several.
+ * Returns the cheapest instance with at least these cores and this memory, and its cost in USD a month including a
+ * volume for each of the `disks`. A machine that is larger than any listed instance is priced as several instances.
  */
 export function awsMachineFor(cores: number, memoryBytes: number, disks: readonly number[], role: string) {
   const offers = Object.entries(awsInstances).flatMap(([name, one]) => {

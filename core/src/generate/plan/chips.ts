@@ -1,4 +1,7 @@
-/** The assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for it. */
+/**
+ * Lists the assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for
+ * the key.
+ */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { roleName } from '../../base/facts/roles';
@@ -49,10 +52,10 @@ const messages = {
   price: tr('other machines not priced'),
 };
 
-/** A key of the plan, its label, the answers that show it, and the sources of `rests` that it gives besides its own key. */
+/** A key of the plan, its label, the topics that show it, and the other sources in a condition's `rests` that it settles. */
 type Row = readonly [key: string, label: Message, topics: readonly ChipTopic[], settles?: readonly string[]];
 
-/** Returns the chips for all that the files of a cluster leave open, in the order in which they are best answered. */
+/** Returns the chips for everything that the files of a cluster leave open, in the best order for answering. */
 export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
   const open = new Map(allQuestions(planned, {}).flatMap((one) => (one.isOpen ? [[one.id, one]] : [])));
   const cluster = describeCluster(planned.cluster, planned.plan);
@@ -65,7 +68,10 @@ export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
   });
 }
 
-/** Returns the change of the plan that confirms the zones by subnet. Undefined if none is guessed, or the plan cannot take it. */
+/**
+ * Returns the change to the plan that confirms the zones guessed by subnet. Returns undefined if no zone is guessed
+ * or the edit fails.
+ */
 export function confirmedZones(
   { cluster, plan }: PlannedCluster,
   files: readonly ParsedFile[],
@@ -101,7 +107,7 @@ function rowsOf(cluster: Description): Row[] {
     ['objectives.headroom', message(messages.headroom, share('headroom')), ['capacity']],
     ['workload.hotData', message(messages.hot), ['capacity']],
     ['observed.storeUsed', message(messages.used, { size: printBytes(mid('storage_per_store')) }), []],
-    // With queries, the write rate follows from them.
+    // If the QPS is known, the write rate is derived from it.
     ['observed.ingest', ingest, knowsQueries ? [] : ['capacity']],
     ['formulas.insert_share', message(messages.inserts, share('insert_share')), []],
     [
@@ -134,7 +140,7 @@ function rowsOf(cluster: Description): Row[] {
 
 const machineRoles = ['tikv', 'tiflash', 'tidb', 'pd', 'tiproxy', 'ticdc', 'monitoring'] as const;
 
-/** Returns the rows for the disk, the memory and the cores of each component. A machine's size holds for all that runs on it. */
+/** Returns the rows for the disk, memory and cores of each component. A machine's size applies to all components on it. */
 function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Row[] {
   return machineRoles.flatMap((role): Row[] => {
     const own = nodes.filter((node) => node.role === role);
@@ -172,17 +178,17 @@ function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Row[
   });
 }
 
-/** The chips of one answer, the most telling first. */
+/** The chips of one answer, grouped by importance. */
 export interface RankedChips {
-  /** The verdict is unknown for lack of them. */
+  /** The chips without which the verdict is unknown. */
   readonly needed: readonly Chip[];
-  /** They could turn a condition round. */
+  /** The chips that could change the mark of a condition. */
   readonly turning: readonly Chip[];
-  /** They move only the figures. */
+  /** The chips that change only figures. */
   readonly others: readonly Chip[];
 }
 
-/** `measured` are the keys that would narrow the answer's ranges, the best first. */
+/** Ranks the chips of an answer. `measured` lists the keys that would narrow the answer's ranges, best first. */
 export function rankChips(
   chips: readonly Chip[],
   conditions: readonly Condition[],

@@ -1,4 +1,4 @@
-/** The question about the speed of TiKV's disks. */
+/** Asks for the speed of TiKV's disks. */
 
 import { message, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
@@ -14,7 +14,7 @@ const messages = {
 
 type Speed = Readonly<Record<'iops' | 'bandwidth', string>>;
 
-/** The question waits for the sizes, which say which stores share a disk. */
+/** Returns the question, but only once the disk sizes are known, because they show which stores share a disk. */
 export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
   const stores = cluster.instances.filter(isTiKV);
   const open = stores.filter(({ resources }) => !(resources.diskIops && resources.diskBytesPerSecond));
@@ -32,7 +32,7 @@ export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuest
   return [optionalQuestion(row, '20000 IOPS, 500 MB/s')];
 }
 
-/** Where the plan has the disks of a store, or where they belong if it has none. */
+/** The path in the plan that has the disks of a store, or at which they should be added. */
 interface DiskPlace {
   readonly path: readonly [string, string];
   readonly hardware?: Hardware | undefined;
@@ -53,7 +53,10 @@ function hasSize(hardware: Hardware | undefined): boolean {
   return hardware?.disks.some(({ size }) => size) ?? false;
 }
 
-/** Listed disks get the speeds that they lack. A single `disk` becomes a list of one. The size of a volume stays in its manifest. */
+/**
+ * Returns the entries that add the missing speeds to listed disks. A single `disk` becomes a list of one. The size of
+ * a volume stays in its manifest.
+ */
 function speedEntries({ path, hardware }: DiskPlace, speed: Speed, plan: Plan | undefined): PlanEntry[] {
   const single = planNodeAt(plan?.root, [...path, 'disk']);
   const listed = hardware?.disks.slice(single === undefined ? 0 : 1) ?? [];
@@ -68,7 +71,7 @@ function speedEntries({ path, hardware }: DiskPlace, speed: Speed, plan: Plan | 
   return [{ path: [...path, 'disks'], yaml, ...(single && { insteadOf: 'disk' }) }];
 }
 
-/** `20000 IOPS, 500 MB/s`, in either order. */
+/** Parses an answer such as `20000 IOPS, 500 MB/s`, in either order. */
 function readSpeed(answer: string): Speed | undefined {
   const [, iops] = /(?<![\d.-])([1-9]\d*(?:,\d{3})*(?:\.\d+)?k?)\s*iops/i.exec(answer) ?? [];
   const [, amount, unit = ''] = /(?<![\d.-])(\d+(?:\.\d+)?)\s*([MG]i?)B\/s/.exec(answer) ?? [];

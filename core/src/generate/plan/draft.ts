@@ -1,4 +1,4 @@
-/** A first plan for a cluster that has none, made from the cluster itself. */
+/** Drafts a first plan for a cluster that has none. */
 
 import { databaseRoles } from '../../base/facts/hardware';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
@@ -25,7 +25,10 @@ const messages = {
   hosts: tr('where these machines are: they have no labels'),
 };
 
-/** The text of a first plan. Workload, objectives and hardware are comments, so that no answer rests on made-up values. */
+/**
+ * Returns the text of a first plan. Workload, objectives and hardware are commented out, so that no answer rests on
+ * example values.
+ */
 export function planDraft(cluster: Cluster, language: Language): string {
   const format = formatIn(language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
@@ -66,7 +69,7 @@ function hardwareLines(cluster: Cluster, format: Format): string[] {
   });
 }
 
-/** One line a machine, since each stands somewhere else. */
+/** Returns one line for each machine whose location its subnet suggests. */
 function hostLines(cluster: Cluster, format: Format): string[] {
   return [...locationsBySubnet(cluster)].map(
     ([host, labels]) =>

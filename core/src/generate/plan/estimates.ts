@@ -1,4 +1,7 @@
-/** The questions about what sizing estimates when the plan is silent. Only a chip or a key asks them. */
+/**
+ * Asks for the values that sizing estimates if the plan omits them. These questions are asked only through a chip or
+ * by key.
+ */
 
 import { unpricedMachines } from '../../answers/size/machines';
 import { roleName } from '../../base/facts/roles';
@@ -40,12 +43,12 @@ const messages = {
   price: tr('What does a machine cost that has no price yet?'),
 };
 
-/** A question for one key. Its answer is written as it is, unless `entries` says otherwise. */
+/** A question for one key. The answer is written as typed, unless `entries` converts it. */
 interface Row extends Partial<Pick<PlanQuestion, 'entries'>> {
   readonly id: string;
   readonly title: Template;
   readonly choices?: readonly Choice[];
-  /** Of a typed answer. Without one, only the choices count. */
+  /** An example of a typed answer. Without an example, only the choices are valid. */
   readonly example?: string;
   readonly isOpen: boolean;
 }
@@ -130,7 +133,7 @@ function dataRows({ demand: { subject } }: Description): Row[] {
   ];
 }
 
-/** `45 %` or `0.45`. Not a number for any other text. */
+/** Parses `45 %` or `0.45` as a fraction. Returns NaN for any other text. */
 function readRatio(answer: string): number {
   const [, digits, percent] = /^(\d*\.?\d+)\s*(%?)$/.exec(answer) ?? [];
   return Number(percent ? `${digits}e-2` : digits);
@@ -173,7 +176,10 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
   ];
 }
 
-/** For TiDB and TiKV the QPS come first: a measured use stands for a number of queries. */
+/**
+ * Returns the questions on measured CPU use. For TiDB and TiKV they need the QPS first, because a measurement refers
+ * to a load.
+ */
 function cpuRows({ demand: { subject } }: Description): Row[] {
   const { plan, shapes, workload } = subject;
   const qps = plan?.observed.qps?.value.mid;
@@ -191,7 +197,7 @@ function cpuRows({ demand: { subject } }: Description): Row[] {
   });
 }
 
-/** Only a p99 depends on these. */
+/** Returns the questions that matter only for `objectives.p99`. */
 function latencyRows({ demand: { subject } }: Description): Row[] {
   const { plan, cluster } = subject;
   const level = widestLevel(subject);

@@ -1,4 +1,7 @@
-/** A field of a form whose answer goes into a plan. The forms for sizing and for `design` are made of these. */
+/**
+ * Defines a form field whose answer is written into a plan. The forms for sizing and for `design` consist of such
+ * fields.
+ */
 
 import { type Language, type Message, type Template, translate } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
@@ -9,32 +12,32 @@ import { type Question, toQuestion } from '../new/question';
 import { type KeyQuestion, writes } from './question';
 
 interface Look<Text> {
-  /** A switch has the value `on` or is empty. */
+  /** The kind of input. A switch has the value `on` or is empty. */
   readonly kind: 'text' | 'choice' | 'buttons' | 'switch';
-  /** An empty text field shows it. */
+  /** The placeholder of an empty text field. */
   readonly example?: string | undefined;
-  /** The words behind the field, such as `a year`. */
+  /** The words shown after the field, such as `a year`. */
   readonly after?: Text;
   /** A query that returns the value. */
   readonly sql?: string | undefined;
-  /** It stands in the row of the field before it. */
+  /** True if the field is shown in the same row as the previous field. */
   readonly isJoined?: boolean;
-  /** It is folded under *More*. */
+  /** True if the field is folded under *More*. */
   readonly isRare?: boolean;
-  /** Another file has the value, so the plan cannot change it. */
+  /** True if another file has the value, so the plan cannot change it. */
   readonly isFixed?: boolean;
 }
 
 /** The definition of a field. `suggested` is the value that the plan has, and `hint` says where to find one. */
 export interface FieldRow extends KeyQuestion, Partial<Look<Template>> {
-  /** Its entries depend on other fields, so they are written even if its own answer is the same. */
+  /** True if the entries depend on other fields, so they are written even if this field's answer is unchanged. */
   readonly isDerived?: boolean;
 }
 
 /** A field as a form shows it. */
 export interface AnswerField extends Omit<Question, 'step' | 'steps'>, Look<string> {}
 
-/** Renders a field. Without a `kind`, it is a list if it has choices, and else a text. */
+/** Renders a field. The default `kind` is `choice` if the field has choices, and otherwise `text`. */
 export function toField(row: FieldRow, problem: Message | undefined, language: Language): AnswerField {
   const { step: _, steps: __, ...shown } = toQuestion(row, [], problem, language);
   const { kind = row.choices.length > 0 ? 'choice' : 'text', example, after, sql } = row;
@@ -54,7 +57,7 @@ export function removals(...keys: readonly string[]) {
   return keys.map((key) => ({ path: key.split('.'), yaml: '' }));
 }
 
-/** Returns a text field for a question. Emptying it removes what its value had written. */
+/** Returns a text field for a question. Clearing the field removes the keys that its value had written. */
 export function textField(question: KeyQuestion, own: Partial<FieldRow> & { suggested: string }): FieldRow {
   const { id, title } = question;
   const entries = (answer: string) => {

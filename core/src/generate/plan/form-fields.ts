@@ -1,4 +1,7 @@
-/** The fields of the form for sizing, except those for TiFlash's data and the prices. Each says where its figure is found. */
+/**
+ * Defines the fields of the sizing form, except those for TiFlash's data and the prices. Each says where to find its
+ * figure.
+ */
 
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
@@ -36,7 +39,7 @@ const messages = {
 
 const grafana = (panel: string) => filled(messages.panel, { panel });
 
-/** The panels are those of TiDB's `grafana-*-dashboard` pages. */
+/** Where to find each figure. The panel names are from TiDB's `grafana-*-dashboard` pages. */
 const whereToFind: Readonly<Record<string, Template>> = {
   sizeOnDisk: tr('Grafana: TiKV-Details › Cluster › Store size, the sum of all stores.'),
   innodbSize: tr('Data and indexes of all tables in MySQL.'),
@@ -91,11 +94,14 @@ export function mainFields(planned: PlannedCluster, answers: Answers): FieldRow[
   ];
 }
 
-/** The amount and its kind are written together, because the kind is the key of the amount. */
+/**
+ * Returns the fields for the amount of data and its kind. They are written together, because the kind selects the
+ * amount's key.
+ */
 function dataFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldRow[] {
   const keys = ['data', ...otherSizeKeys] as const;
   const stated = keys.find((key) => writtenAt(plan, `workload.${key}`) !== '');
-  // The plan takes `sizeOnDisk` to be of three replicas.
+  // The plan assumes that `sizeOnDisk` covers three replicas.
   const usual = cluster.replication.maxReplicas.value === 3 ? 'sizeOnDisk' : 'data';
   const kinds = [...new Set([usual, 'innodbSize', 'data', stated ?? usual] as const)];
   const kind = kinds.find((one) => one === answers.dataKind) ?? stated ?? usual;
@@ -144,7 +150,7 @@ function surviveField({ cluster, plan }: PlannedCluster): FieldRow {
   };
 }
 
-/** Returns a field for each other question that is open or that the plan has answered, and for what can be measured. */
+/** Returns a field for each remaining question that is open or that the plan has answered, and for measured memory. */
 export function rareFields(planned: PlannedCluster, answers: Answers): FieldRow[] {
   const { plan } = planned;
   const elsewhere =
@@ -168,7 +174,7 @@ export function rareFields(planned: PlannedCluster, answers: Answers): FieldRow[
   return [...analyticsFields(planned, answers), ...asked, ...memory].map((row) => ({ ...row, isRare: true }));
 }
 
-/** The two figures of one kind of query. A plan that says more about its queries is edited by hand. */
+/** Returns the fields for one kind of analytic query. A plan with more detail on its queries must be edited by hand. */
 function analyticsFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldRow[] {
   const { analytics = [] } = plan?.workload ?? {};
   const isSimple = analytics.length < 2 && analytics.every(({ rows, perHour }) => rows && perHour);

@@ -1,4 +1,4 @@
-/** The form of *Size this cluster…*: its fields with the values that the plan has, and the plan's text with the answers. */
+/** Builds the form of *Size this cluster…*: its fields with the plan's values, and the plan's text with the answers. */
 
 import { type Language, message, tr } from '../../base/messages/message';
 import { trialFiles } from '../../check/trial';
@@ -24,8 +24,8 @@ export interface FormOptions {
 }
 
 /**
- * Returns the fields for a cluster of the `workspace`, which was opened from `files`. A field shows its answer, or else the
- * value of the plan. An answer that cannot be read has a `problem` and writes nothing; the others are still written.
+ * Returns the fields for a cluster of the `workspace`, which was opened from `files`. A field shows its answer, or
+ * else the plan's value. An invalid answer has a `problem` and is not written; the other answers still are.
  */
 export function answerForm(
   cluster: Cluster,
@@ -52,7 +52,7 @@ export function answerForm(
     text = next.result;
     return toField(shown, isStuck ? message(elsewhere) : undefined, language);
   };
-  // Each group of fields depends on the answers to those before it.
+  // Each group of fields depends on the answers to the earlier groups.
   const first = reread();
   const main = mainFields(first, answers).map(write);
   const sized = text === plan.text ? first : reread();

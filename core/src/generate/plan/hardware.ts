@@ -1,4 +1,4 @@
-/** The questions about the disks and the machines of each component, and their fields in the form. */
+/** Defines the questions about the disks and machines of each component, and their fields in the form. */
 
 import { groupBy } from '../../base/collections/maps';
 import { isCompanion } from '../../base/facts/hardware';
@@ -46,7 +46,7 @@ const messages = {
   fixed: tr('The grey values are from the cluster’s own files.'),
 };
 
-/** In the order in which they are asked for. A machine that several share is asked for with the first. */
+/** The components, in the order in which they are asked about. A shared machine belongs to its first component. */
 const components = [
   { role: 'tikv', name: 'TiKV', usualGiB: 64 },
   { role: 'tiflash', name: 'TiFlash', usualGiB: 128 },
@@ -57,7 +57,7 @@ const components = [
   { role: 'monitoring', name: 'Prometheus', usualGiB: 16 },
 ] as const;
 
-/** Cores and GiB. */
+/** The machine sizes that are offered, as cores and GiB. */
 const shapes = [
   [4, 8],
   [8, 16],
@@ -67,7 +67,10 @@ const shapes = [
   [32, 128],
 ] as const;
 
-/** Returns each component with the nodes whose disks are asked for, and the processes of the machines that it is first on. */
+/**
+ * Returns each component with the nodes whose disks are asked for, and the machines that belong to it, as lists of
+ * processes.
+ */
 function partsOf({ instances }: Cluster) {
   const machines = [...groupBy(instances, machineOf).values()];
   const owners = groupBy(machines, (processes) =>
@@ -84,7 +87,7 @@ function partsOf({ instances }: Cluster) {
 
 type Part = ReturnType<typeof partsOf>[number];
 
-/** Returns for each component of the cluster the question about its disk, if it keeps data, and those about its machine. */
+/** Returns the questions about each component's machine, and about its disk if it stores data. */
 export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
   return partsOf(cluster).flatMap((part) => [
     ...(part.stores.length === 0 ? [] : [diskQuestion(part, plan)]),
@@ -92,7 +95,7 @@ export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuesti
   ]);
 }
 
-/** Returns a row of the form for each component: its machine, and behind it its disk. TiFlash is last, next to its data. */
+/** Returns a form row for each component: its machine, then its disk. TiFlash comes last, next to the field for its data. */
 export function hardwareFields({ cluster, plan }: PlannedCluster): FieldRow[] {
   const parts = partsOf(cluster).toSorted(
     (a, b) => Number(a.role === 'tiflash') - Number(b.role === 'tiflash'),
@@ -149,7 +152,7 @@ function isStore(role: string): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** Returns the folders of stores that stand on one machine, and whether those are all on one disk instead. */
+/** Returns the mount points of stores that share a machine, and whether these stores share one disk instead. */
 function disksOf(stores: readonly Instance[]) {
   const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
   const paths = [...new Set(crowded.flatMap(likelyMounts))];
@@ -161,7 +164,7 @@ function diskQuestion({ role, name, stores }: Part, plan: Plan | undefined): Pla
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = isShared ? messages.sharedDisk : messages.disk;
   const open = stores.filter(({ resources }) => resources.diskBytes === undefined);
-  // A machine's own entry outranks that of its component.
+  // A machine's own entry takes priority over the entry of its component.
   const places = groupBy(open.length > 0 ? open : stores, (store) =>
     plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size) ? machineOf(store) : undefined,
   );
@@ -187,7 +190,10 @@ function diskQuestion({ role, name, stores }: Part, plan: Plan | undefined): Pla
   };
 }
 
-/** Listed disks get the size and keep their speeds. Stores in different folders get a disk each. */
+/**
+ * Returns the entries that set a disk size. Listed disks keep their speeds. Stores on different mount points each
+ * have their own disk.
+ */
 function sizeEntries(place: string[], stores: readonly Instance[], size: string, plan?: Plan): PlanEntry[] {
   const { paths } = disksOf(stores);
   const listed = (asSequence(planNodeAt(plan?.root, [...place, 'disks']))?.items ?? []).flatMap(
@@ -232,7 +238,10 @@ function machineQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
   };
 }
 
-/** For machines whose memory is known. The question about the memory asks for the cores of the others. */
+/**
+ * Returns the question on cores, for machines whose memory is known. For other machines, the question on memory
+ * covers the cores.
+ */
 function coresQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
   const { open, targets, isPod } = lacking('cpu', part, plan);
   const row = {
@@ -246,8 +255,9 @@ function coresQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
 }
 
 /**
- * The machines that lack a value, those that are asked for, and where the plan takes it. A machine with other components
- * gets its own entry, which holds for them too. If the answer is for all `ofCluster` machines, it becomes the default.
+ * Returns the machines that lack a value (`open`), the machines to ask about, and the plan paths to write to. A
+ * machine with other components has its own entry, which applies to them too. An answer for all `ofCluster` machines
+ * becomes the default.
  */
 function lacking(what: 'cpu' | 'memory', { role, machines, ofCluster }: Part, plan: Plan | undefined) {
   const open = machines.filter((processes) => !processes.some((one) => stated(one, what)));
@@ -266,14 +276,14 @@ function lacking(what: 'cpu' | 'memory', { role, machines, ofCluster }: Part, pl
   return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
 }
 
-/** A limit in a TiUP file does not say how large the machine is. */
+/** Returns the stated cores or memory of a Pod or a machine. A limit in a TiUP file does not give the machine's size. */
 function stated({ host, resources }: Instance, what: 'cpu' | 'memory'): Sourced<number> | undefined {
   const ofPod = what === 'cpu' ? resources.cpuCores : resources.memoryBytes;
   const ofMachine = what === 'cpu' ? resources.machineCores : resources.machineMemoryBytes;
   return host === undefined ? ofPod : ofMachine;
 }
 
-/** Reads `16c 64G`, `16 cores, 64 GiB` or one half of them, as keys of the plan. */
+/** Parses `16c 64G`, `16 cores, 64 GiB` or either half into keys of the plan. */
 function readShape(answer: string): [key: string, yaml: string][] | undefined {
   const [, cpu, memory] =
     /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+\s*[mgt](?:i?b|i)?)?$/i.exec(answer) ?? [];

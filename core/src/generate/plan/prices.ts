@@ -1,4 +1,4 @@
-/** The fields for the prices of a cluster: none, the list prices of AWS, or the user's own. */
+/** Defines the form fields for the prices of a cluster: none, the list prices of AWS, or the user's own. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -28,7 +28,10 @@ const messages = {
 
 type Mode = 'none' | 'aws' | 'own';
 
-/** Returns the fields. `before` is the cluster without the answers of the form, and `after` has those for its machines. */
+/**
+ * Returns the fields. `before` is the cluster without the form's answers, and `after` includes the answers on its
+ * machines.
+ */
 export function priceFields(before: PlannedCluster, after: PlannedCluster, answers: Answers): FieldRow[] {
   const stated = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
   const written = (key: string) => writtenAt(before.plan, key);
@@ -78,10 +81,10 @@ export function priceFields(before: PlannedCluster, after: PlannedCluster, answe
   ];
 }
 
-/** ¥ is left out: it is the sign of two currencies. */
+/** The currency codes by symbol. ¥ is left out, because two currencies use it. */
 const signs: Readonly<Record<string, string>> = { $: 'USD', '€': 'EUR', '£': 'GBP', 元: 'CNY', RMB: 'CNY' };
 
-/** Reads `900 EUR`, `€900`, `6,500元` and `1.2 usd/h` as YAML. Returns undefined for any other text. */
+/** Converts `900 EUR`, `€900`, `6,500元` and `1.2 usd/h` to YAML. Returns undefined for any other text. */
 function readPrice(typed: string): string | undefined {
   const text = typed.replace(/(?<=\d),(?=\d{3}\b)/g, '').replace(/^([^\d\s]+)\s*([\d.]+)/, '$2 $1');
   const [, amount, unit = '', per = '/month'] = /^([\d.]+)\s*([a-z]{3}|[$€£元])\s*(\/.+)?$/i.exec(text) ?? [];
@@ -89,7 +92,7 @@ function readPrice(typed: string): string | undefined {
   return amount && quantityText(`${amount} ${currency}${per}`);
 }
 
-/** Returns the keys of `prices` at the list prices of AWS, and the instances that they are of. */
+/** Returns the keys of `prices` at the list prices of AWS, and the names of the priced instances. */
 function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>; instances: string } {
   const prices = new Map<string, string>();
   const names = new Set<string>();
@@ -98,7 +101,7 @@ function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>;
     if (own.length === 0) return;
     const chosen = own.map(awsMachineUnder);
     for (const { name } of chosen) names.add(name);
-    // The mean keeps the total right where the machines differ.
+    // The mean keeps the total correct if the machines differ.
     const monthly = Math.round(sum(chosen.map((one) => one.monthly)) / chosen.length);
     prices.set(`prices.${key}`, `${monthly} USD/month`);
   };
@@ -118,7 +121,10 @@ function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>;
   return { prices, instances: [...names].join(', ') };
 }
 
-/** Where no file has the size of a machine, it is the one that TiDB's documentation advises, as in the sizing. */
+/**
+ * Returns the AWS instance for the nodes on one machine. As in sizing, an unknown size defaults to what TiDB's
+ * documentation advises.
+ */
 function awsMachineUnder(nodes: readonly Instance[]) {
   const [first] = nodes;
   const role = sizedRoles.find((one) => one === first?.role);

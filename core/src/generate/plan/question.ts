@@ -1,4 +1,4 @@
-/** A question whose answer goes into the plan of a cluster. */
+/** Defines a question whose answer is written into the plan of a cluster. */
 
 import { filled, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -14,46 +14,46 @@ export interface PlannedCluster {
   readonly plan: Plan | undefined;
 }
 
-/** By the ids of the questions. */
+/** The answers, keyed by question id. */
 export type Answers = Readonly<Record<string, string>>;
 
-/** Its `id` is the key of the plan that it asks for. The wizard and the form of `design` ask such questions too. */
+/** A question whose `id` is the plan key that it asks for. The wizard and the form of `design` use such questions too. */
 export interface KeyQuestion extends QuestionRow {
-  /** What an answer writes. The plan's reader checks the entries afterwards. */
+  /** Returns the plan entries for an answer. The plan's reader checks them afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }
 
 /** A question about a cluster that has files already. */
 export interface PlanQuestion extends KeyQuestion {
-  /** No file has the answer. */
+  /** True if no file has the answer. */
   readonly isOpen: boolean;
-  /** It is asked only by its key, not among all that are open. */
+  /** True if the question is asked only by its key, and not with all open questions. */
   readonly isOptional?: boolean;
-  /** Of a typed answer. */
+  /** An example of a typed answer. */
   readonly example?: string | undefined;
 }
 
 /** The answer that writes nothing. */
 export const unknown = 'unknown';
 
-/** The choice of that answer, with what follows from it. */
+/** Returns the choice for the answer `unknown`, optionally with its consequence. */
 export function unknownChoice(consequence?: Template): Choice {
   return choice(unknown, tr('I do not know'), consequence);
 }
 
-/** An answer that is taken. */
+/** Returns the result of an accepted answer that writes these entries. */
 export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEntry[]> {
   return { ok: true, result: entries };
 }
 
-/** An answer that sets one key, such as `workload.qps`. */
+/** Returns the result of an accepted answer that sets one key, such as `workload.qps`. */
 export function writesKey(key: string, yaml: string): Result<readonly PlanEntry[]> {
   return writes({ path: key.split('.'), yaml });
 }
 
 /**
- * Returns a typed size or rate as YAML, with the unit that a plan needs: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`.
- * Memory is sold in GiB, so its `bare` letter ends in `iB`.
+ * Returns a typed size or rate as YAML with a full unit: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`. `bare`
+ * is the suffix for a single letter. Memory is sold in GiB, so it uses `iB`.
  */
 export function typedSize(answer: string, bare: 'B' | 'iB' = 'B'): string {
   const spelled = (_: string, amount: string, letter: string, binary?: string, bytes?: string) =>
@@ -67,8 +67,9 @@ export function typedNumber(answer: string): string {
 }
 
 /**
- * Returns a question that only its key asks. With an `example`, its answer is typed; a client that can only offer choices
- * offers the example. No choice is suggested: Enter alone would turn a guess into a stated fact.
+ * Returns a question that is asked only by its key. With an `example`, the answer is typed; a client that can only
+ * show choices offers the example. No value is suggested, because pressing Enter would turn a guess into a stated
+ * fact.
  */
 export function optionalQuestion(
   row: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & { readonly choices?: readonly Choice[] },

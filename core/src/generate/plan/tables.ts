@@ -1,4 +1,4 @@
-/** The questions about tables: which have TiFlash replicas, and how large they are. */
+/** Asks which tables have TiFlash replicas, and how large the tables are. */
 
 import { filled, tr } from '../../base/messages/message';
 import type { Table } from '../../input/formats/plan/plan';
@@ -16,7 +16,10 @@ const messages = {
 
 const examples = { tiflash: '2', rows: '1e9', row: '220 B' } as const;
 
-/** Empty until the amount of data is known: without it, a few tables would be taken for all the data. */
+/**
+ * Returns the questions. There are none until the amount of data is known, because a few tables would then count as
+ * all the data.
+ */
 export function tableQuestions({ demand: { subject } }: Description): PlanQuestion[] {
   const { plan, shapes, workload } = subject;
   if (!workload.knowsData) return [];
@@ -35,7 +38,7 @@ export function tableQuestions({ demand: { subject } }: Description): PlanQuesti
   ];
 }
 
-/** The first question gets the key. The others follow it. */
+/** Gives the first question the id `key`, and nests the ids of the others below it. */
 function led(key: string, questions: readonly PlanQuestion[]): PlanQuestion[] {
   return questions.map((one, at) => (at === 0 ? { ...one, id: key } : { ...one, id: `${key}.${one.id}` }));
 }

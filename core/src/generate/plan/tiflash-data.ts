@@ -1,4 +1,7 @@
-/** What TiFlash copies: an amount for a plan without tables, and else the names of its tables. Both forms ask for it. */
+/**
+ * Handles the data that TiFlash copies: an amount for a plan without tables, otherwise table names. The forms for
+ * sizing and `design` share this.
+ */
 
 import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -28,19 +31,19 @@ const messages = {
 
 export const tiflashKey = 'workload.tables[].tiflash';
 
-/** TiFlash keeps serving a table when a node fails only with a second replica. */
+/** The default number of TiFlash replicas. A table needs two to stay available if a node fails. */
 export const tiflashReplicas = 2;
 
 /**
- * A plan has TiFlash by table, so an amount becomes a table with rows of this size.
- * It is the size that sizing assumes without tables. A smaller one would lower the traffic and the bill.
+ * The placeholder table for an amount, because a plan configures TiFlash by table. Its row size is the one that
+ * sizing assumes without tables; a smaller size would lower the traffic and the bill.
  */
 const standIn = { name: 'analytics', rowBytes: 1000 };
 
 const sql =
   "SELECT CONCAT(CEIL(SUM(data_length) / 1e9), ' GB') FROM information_schema.tables JOIN information_schema.tiflash_replica USING (table_schema, table_name);";
 
-/** Returns the keys and values of the table that stands for an amount in TiFlash. It may be at most `allBytes`. */
+/** Returns the keys and values of the placeholder table for an amount in TiFlash. Refuses more than `allBytes`. */
 export function amountTable(answer: string, allBytes: number, replicas: string): Result<[string, string][]> {
   const amount = parseQuantity(typedSize(answer), 'bytes');
   const bytes = amount.ok ? amount.value.mid : 0;
@@ -52,10 +55,10 @@ export function amountTable(answer: string, allBytes: number, replicas: string):
   return { ok: true, result: Object.entries({ name, rows, row: `${rowBytes} B`, tiflash: replicas }) };
 }
 
-/** Returns the entries that write that table as the first of the plan. */
+/** Returns the entries that write the placeholder table as the plan's first table. */
 export function amountEntries({ plan, measured }: Subject, answer: string, replicas: string) {
   const allBytes = plan?.workload.data?.value.high ?? measured.dataBytes;
-  // Without the whole, the table would be taken for all the data.
+  // Without the total amount, the table would count as all the data.
   if (allBytes === undefined) return { ok: false, problem: message(messages.noData) } as const;
   const table = amountTable(answer, allBytes, replicas);
   if (!table.ok) return table;
@@ -69,7 +72,7 @@ export function copiedTables({ workload: { tables } }: Plan): string {
   return tables.flatMap((table, at) => (table.tiflash?.value ? nameOf(table, at) : [])).join(', ');
 }
 
-/** Returns the replicas of each table if TiFlash copies those in `answer`. A table that has replicas keeps their number. */
+/** Returns the replica count of each table if TiFlash copies the tables named in `answer`. Existing counts are kept. */
 export function replicasFor(answer: string, tables: readonly Table[], usual: number): Result<number[]> {
   const names = tables.map(nameOf);
   const wanted = answer.split(/[,，]/).flatMap((name) => name.trim() || []);
@@ -81,7 +84,7 @@ export function replicasFor(answer: string, tables: readonly Table[], usual: num
   return { ok: true, result };
 }
 
-/** Returns the fields of the form for sizing. A cluster without TiFlash has none. */
+/** Returns the TiFlash fields of the sizing form. A cluster without TiFlash has none. */
 export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldRow[] {
   const stores = cluster.instances.filter((one) => one.role === 'tiflash' && one.tiflashMode !== 'compute');
   if (stores.length === 0) return [];

@@ -1,4 +1,4 @@
-/** The questions about the platform, the data and the queries. *New Topology…* asks them too. */
+/** Defines the questions about the platform, the data and the queries. *New Topology…* asks them too. */
 
 import { tr } from '../../base/messages/message';
 import { readData, readPlatform, refusedData } from '../new/answers';
@@ -58,12 +58,12 @@ export const growthQuestion: KeyQuestion = {
   entries: (answer) => writesKey('workload.growth', growthText(answer)),
 };
 
-/** A growth as YAML. A number or a share alone is that of a year. */
+/** Returns a growth rate as YAML. A bare number or percentage is per year. */
 export function growthText(answer: string): string {
   return typedSize(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
 }
 
-/** Data, QPS and growth. Growth is open only once there is an amount that can grow. */
+/** Returns the questions on data, QPS and growth. Growth is open only once the amount of data is known. */
 export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: Answers): PlanQuestion[] {
   const { workload, observed } = plan ?? {};
   const knowsData =

@@ -1,4 +1,4 @@
-/** The questions about where PD, TiDB and the other processes without labels are. */
+/** Asks for the locations of PD, TiDB and the other processes that have no labels. */
 
 import { groupBy } from '../../base/collections/maps';
 import { filled, message, type Template, tr, verbatim } from '../../base/messages/message';
@@ -36,19 +36,22 @@ const messages = {
   fewSites: tr('Type the name of each zone, with commas between them.'),
 };
 
-/** The widest level above the machines at which the stores have places. */
+/** Returns the widest level above the machines for which the stores have labels. */
 export function zoneLevel(cluster: Cluster): string | undefined {
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
   return levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
 }
 
-/** For a manifest the names of its zones. For machines one question for all, and then one for each that it leaves open. */
+/**
+ * Returns the questions on locations. For a manifest, asks for the zone names. For machines, asks once for all, and
+ * then for each machine that remains open.
+ */
 export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): PlanQuestion[] {
   if (cluster.kubernetes !== undefined) return sitesQuestions(cluster);
   const widest = zoneLevel(cluster);
   if (widest === undefined) return [];
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
-  // A finer level is asked for once the wider ones are known, and only where a verdict lacks it.
+  // A finer level is asked for only after the wider ones are known, and only if a verdict needs it.
   for (const level of levels.slice(levels.indexOf(widest))) {
     const questions = hostQuestions(cluster, level, answers, level === widest);
     if (questions.length > 0) return questions.map((one) => ({ ...one, isOptional: level !== widest }));
@@ -105,7 +108,10 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
 /** The components whose location decides a verdict. */
 const servingRoles: readonly string[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 
-/** Returns the machines whose `level` is unknown, each with the value that its subnet suggests. Only a guess covers the other roles. */
+/**
+ * Returns the machines whose `level` is unknown, each with the value that its subnet suggests. A machine without a
+ * serving role is included only if there is such a guess.
+ */
 function hostsWithout(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
   return new Map(
     [...standings(cluster)].flatMap(([instance, standing]) => {
@@ -122,7 +128,10 @@ interface Placed {
   readonly zone: string;
 }
 
-/** The machines of each component get the zones in turn. A machine with several components counts for its first. */
+/**
+ * Assigns the zones round-robin to the machines of each component. A machine with several components counts for its
+ * first.
+ */
 function turnsOf(
   { instances }: Cluster,
   hosts: ReadonlyMap<string, unknown>,
@@ -134,7 +143,7 @@ function turnsOf(
   );
 }
 
-/** No verdict depends on the names. */
+/** Returns a choice of `count` zones with example names. No verdict depends on the names. */
 function zonesChoice(count: number) {
   const names = ['zone-a', 'zone-b', 'zone-c'].slice(0, count).join(', ');
   return choice(names, filled(messages.zones, { count }), filled(messages.named, { names }));
@@ -154,7 +163,7 @@ function sitesQuestions(cluster: Cluster): PlanQuestion[] {
         const names = [...new Set(answer.split(/[\s,，、]+/).filter((name) => name !== ''))];
         const bad = names.find((name) => !isName(name));
         if (bad !== undefined) return badName(bad);
-        // A single word is more often a number of zones, or a list that is not finished.
+        // A single word is more likely a number of zones or an unfinished list than the only zone.
         if (names.length < 2) return { ok: false, problem: message(messages.fewSites) };
         return writes({ path: ['sites'], yaml: flowText(names.map((zone) => ({ zone }))) });
       },

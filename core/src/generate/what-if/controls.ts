@@ -1,4 +1,4 @@
-/** The values that *What if* offers for a cluster, in words. */
+/** Renders the controls of *What if* for a cluster, with their steps and texts. */
 
 import { headroomOf } from '../../answers/size/headroom';
 import { type Language, message, render, tr, translate } from '../../base/messages/message';
@@ -12,29 +12,32 @@ const takes = tr('The nodes take up to {most}');
 
 export interface WhatIfStep {
   readonly value: number;
-  /** `3 TB`, `30 % a year`, `12`. */
+  /** The value as shown, such as `3 TB`, `30 % a year` or `12`. */
   readonly text: string;
 }
 
-/** A slider, or a pair of − and +. */
+/** A control as a client shows it: a slider, or a pair of − and + buttons. */
 export interface WhatIfControl {
   readonly key: WhatIfKey;
   readonly label: string;
-  /** Null where no file gives it, or where the nodes differ. */
+  /** The present value. Null if no file gives it, or if the nodes differ. */
   readonly present: number | null;
-  /** `3 TB`, `2 TB–4 TB`, `unknown`. */
+  /** The present value as shown, such as `3 TB`, `2 TB–4 TB` or `unknown`. */
   readonly presentText: string;
-  /** Rising, with the present value among them. Empty where there is a refusal. */
+  /** The steps in ascending order, including the present value. Empty if there is a refusal. */
   readonly steps: readonly WhatIfStep[];
-  /** The index of the present value, or else of a usual one at which to begin. */
+  /** The index of the present value, or else of a usual value to start from. */
   readonly start: number;
-  /** The most that the present nodes take: its position among `steps`, from 0 to 1, and a sentence. Absent beyond the steps. */
+  /**
+   * The most that the present nodes can carry: its position among `steps`, from 0 to 1, and a sentence. Absent if it
+   * is outside the steps.
+   */
   readonly limit?: { readonly at: number; readonly text: string };
-  /** Why the value cannot be changed here. */
+  /** The reason why the value cannot be changed here. */
   readonly refusal?: string;
 }
 
-/** One control for each value that the cluster has. */
+/** Returns one control for each value that the cluster has. */
 export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
   const headroom = () => headroomOf(describeCluster(draft.cluster, draft.plan));
   const knobs = whatIfKeys.flatMap((key) => knobOf(draft, key) ?? []);
@@ -45,7 +48,7 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
     );
     const steps = (refusal === undefined ? knob.steps() : [])
       .map((value) => ({ value, text: render(print(value), language) }))
-      // A step that reads like the present value would be an edit that nobody sees.
+      // A step with the same text as the present value would be an invisible edit.
       .filter(({ text }) => present === undefined || text !== render(print(present), language))
       .concat(present === undefined || refusal !== undefined ? [] : { value: present, text: shown })
       .sort((a, b) => a.value - b.value);
@@ -68,7 +71,7 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
   });
 }
 
-/** Returns where a value lies on a slider with these steps, from 0 to 1. Undefined outside them. */
+/** Returns the position of a value on a slider with these steps, from 0 to 1, or undefined if it is outside them. */
 function positionOf(value: number, steps: readonly WhatIfStep[]): number | undefined {
   const next = steps.findIndex((step) => step.value >= value);
   const [below, above] = [steps[next - 1], steps[next]];

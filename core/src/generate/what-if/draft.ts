@@ -1,4 +1,4 @@
-/** Copies of the files of one cluster, with the edits so far. */
+/** Defines a draft: copies of the files of one cluster, with the edits that *What if* has made so far. */
 
 import type { Message } from '../../base/messages/message';
 import type { FileChange } from '../../base/text/edit/checked-edits';
@@ -19,14 +19,14 @@ export interface Draft {
   readonly workspace: Workspace;
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
-  /** Of all machines in the workspace. No new node gets one of them. */
+  /** The addresses of all machines in the workspace. A new node never uses one of them. */
   readonly usedAddresses: readonly string[];
   /** The changes so far, in the order in which they were made. */
   readonly changes: readonly FileChange[];
   readonly notes: readonly Message[];
 }
 
-/** A cluster of a workspace, before any edit. */
+/** Returns the draft of a cluster before any edit. */
 export function draftOf(workspace: Workspace, cluster: Cluster): Draft {
   const { version, tiupName } = cluster;
   return {
@@ -57,14 +57,14 @@ function inputOf({ path, parsed: { text, whole }, dump, companion, governed }: A
   };
 }
 
-/** The text of a file. Empty for one that does not exist. */
+/** Returns the text of a file, or an empty text if the file does not exist. */
 export function textIn(files: readonly InputFile[], path: string): string {
   return files.find((file) => file.path === path)?.text ?? '';
 }
 
 /**
- * The draft with these files read, or undefined if they no longer hold its cluster. Of `known` only whole files are taken
- * over: reading an edited text on top of an old one moves the blocks of the old one.
+ * Returns the draft after reading `files`, or undefined if they no longer contain its cluster. Only unchanged files
+ * of `known` are reused, because parsing an edited text incrementally would move the blocks of the old text.
  */
 export function reopened(
   draft: Draft,

@@ -1,4 +1,7 @@
-/** The disk and the memory of TiKV: those of its machine, or of its Pod. The limits in the topology keep their share. */
+/**
+ * Defines the controls for the disk and the memory of TiKV's machines or Pods. Limits in the topology are scaled in
+ * proportion.
+ */
 
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -26,23 +29,23 @@ const messages = {
   ),
 };
 
-/** Whether the plan's price of a TiKV machine is that of other hardware than the draft has. */
+/** Returns true if the plan's price for a TiKV machine refers to different hardware than the draft has. */
 export function hasOldPrice({ notes }: Draft): boolean {
   return notes.some(({ template }) => template === messages.price);
 }
 
-/** In GB. */
+/** The steps of the controls, in GB. */
 const usualDisks = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
 const usualMemories = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
 
-/** Bytes of the data disk. Stores that share a disk divide it. */
+/** Returns the control for the data disk, in bytes. Stores that share a disk divide it. */
 export function diskKnob(draft: Draft): Knob | undefined {
   const dumped = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
   const knob = sizeKnob(draft, 'disk', usualDisks, 2000);
   return knob && { ...knob, refusal: overruled(dumped?.capacityBytes?.at) ?? knob.refusal };
 }
 
-/** Bytes of memory. */
+/** Returns the control for the memory, in bytes. */
 export function memoryKnob(draft: Draft): Knob | undefined {
   return sizeKnob(draft, 'memory', usualMemories, 64);
 }
@@ -72,7 +75,7 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
         [...sizes].flatMap(([store, size]) => (size ? [[store, bytes / size.bytes] as const] : [])),
       );
       const limits = scaleLimits(cluster, part, factors);
-      // A Pod gets no more than the plan gives its Node.
+      // A Pod cannot have more than the plan gives its Node.
       const planned = stores.filter(
         (store) => !sizes.get(store)?.isLimit || (plannedSize(store, part) ?? bytes) < bytes,
       );
@@ -94,7 +97,10 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
   };
 }
 
-/** A Pod's own size counts before that of its Node, and a machine's before the limit of a process on it. */
+/**
+ * Returns the size that the control shows for a store. A Pod's size takes priority over its Node's, and a machine's
+ * over a process limit.
+ */
 function sizeOf({ cluster }: Draft, store: Instance, part: Part) {
   const { diskBytes } = store.resources;
   if (part === 'disk' && diskBytes?.origin === 'state') return { bytes: diskBytes.value, isLimit: false };

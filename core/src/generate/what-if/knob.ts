@@ -1,4 +1,4 @@
-/** A value of a cluster that *What if* can change. */
+/** Defines a control, which is a value of a cluster that *What if* can change, with its steps and edits. */
 
 import type { Message, Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -8,41 +8,44 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 export const workloadKeys = ['data', 'qps', 'growth'] as const;
 export const nodeKeys = ['tikv', 'tidb', 'tiflash', 'tiflash-write', 'tiflash-compute'] as const;
 
-/** In the order in which they are shown. `disk` and `memory` are those of TiKV. */
+/** The keys of all controls, in display order. `disk` and `memory` refer to TiKV. */
 export const whatIfKeys = [...workloadKeys, ...nodeKeys, 'disk', 'memory', 'replicas'] as const;
 
 export type WhatIfKey = (typeof whatIfKeys)[number];
 
-/** Bytes for data, disk and memory, queries a second, a share a year (0.3), and counts. A value that is left out stays. */
+/**
+ * The wanted values: bytes for data, disk and memory, queries a second, growth as a fraction a year (0.3), and
+ * counts. An omitted value is not changed.
+ */
 export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>>;
 
-/** What one new value writes. */
+/** The changes to the files for one new value. */
 export interface Writing {
   readonly edits?: readonly Edit[];
-  /** For the plan, which is created if it is missing. */
+  /** The entries for the plan, which is created if it is missing. */
   readonly entries?: readonly PlanEntry[];
-  /** What else is changed with it, or must be done by hand. */
+  /** Notes on what else is changed, or must be done by hand. */
   readonly notes?: readonly Message[];
 }
 
 export interface Knob {
   readonly key: WhatIfKey;
   readonly label: Template;
-  /** Undefined where no file gives it, or where the nodes differ. */
+  /** The present value. Undefined if no file gives it, or if the nodes differ. */
   readonly present: number | undefined;
-  /** Stands for the present value where `print` does not say all of it, such as a range. */
+  /** The text for the present value if `print` cannot express it, such as a range. */
   readonly presentText?: Message | undefined;
-  /** Where a value is unknown, the step at which to begin. */
+  /** The step to start from if the present value is unknown. */
   readonly usual?: number | undefined;
-  /** Rising. The present value is added to them. */
+  /** Returns the steps in ascending order. The caller adds the present value. */
   readonly steps: () => readonly number[];
   readonly print: (value: number) => Message;
-  /** Why no value can be written. */
+  /** The reason why no value can be written. */
   readonly refusal?: Message | undefined;
   readonly write: (value: number) => Result<Writing>;
 }
 
-/** A value that can be written. */
+/** Returns the successful result of `write`. */
 export function written(writing: Writing): Result<Writing> {
   return { ok: true, result: writing };
 }

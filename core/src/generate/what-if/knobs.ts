@@ -1,4 +1,4 @@
-/** The table of all values that *What if* can change. */
+/** Finds the control of *What if* for a key. */
 
 import type { Draft } from './draft';
 import { diskKnob, memoryKnob } from './hardware';
@@ -7,7 +7,7 @@ import { nodeKnob } from './nodes';
 import { replicasKnob } from './replicas';
 import { dataKnob, growthKnob, qpsKnob } from './workload';
 
-/** Undefined where the cluster has no such value, as one without TiFlash. */
+/** Returns the control, or undefined if the cluster has no such value, such as the count of a missing TiFlash. */
 export function knobOf(draft: Draft, key: WhatIfKey): Knob | undefined {
   switch (key) {
     case 'data':

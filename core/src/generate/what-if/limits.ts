@@ -1,4 +1,4 @@
-/** What a topology or a manifest says of the memory and the disk of a TiKV. */
+/** Reads and scales the limits on a TiKV's memory and disk in a topology or a manifest. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -17,13 +17,13 @@ import { kubernetesSize } from './sizes';
 
 const carried = tr('These settings of TiKV are scaled along: {keys}.');
 
-/** A setting that stayed would leave new hardware unused, or ask for more than there is. */
+/** The settings that are scaled with the hardware. Left alone, they would waste new hardware or ask for more than exists. */
 const settingKeys: Readonly<Record<Part, readonly string[]>> = {
   disk: ['raftstore.capacity'],
   memory: [...cacheKeys, 'memory-usage-limit'],
 };
 
-/** Bytes that the file allows a store: its Pod's size, `memory_limit` or `raftstore.capacity`. */
+/** Returns the bytes that the file allows a store: its Pod's size, `memory_limit` or `raftstore.capacity`. */
 export function limitOf(cluster: Cluster, store: Instance, part: Part): number | undefined {
   const set = podSetOf(cluster, store);
   if (set !== undefined) {
@@ -67,7 +67,7 @@ export function scaleLimits(
   };
 }
 
-/** A size that had no quotes gets none. */
+/** Removes the quotes from a new size if the old size had none. */
 function asPlain({ at, newText }: Edit): Edit {
   const isQuoted = /["']/.test(at.block.text.slice(at.from, at.to));
   return { at, newText: isQuoted ? newText : newText.replace(/"(\d+[GM](?:iB)?)"/g, '$1') };

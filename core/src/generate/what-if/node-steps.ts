@@ -1,4 +1,4 @@
-/** The counts that a component can have, one machine at a time. */
+/** Computes the node counts that a component can have, adding or removing one machine at a time. */
 
 import type { Counts, Site } from '../../answers/size/sites';
 import { compareNatural } from '../../base/collections/natural';
@@ -6,17 +6,17 @@ import { processesOf } from '../../model/capacity/fleet';
 import type { Node } from '../../model/description/nodes';
 
 export interface NodeStep {
-  /** Nodes more than today, or fewer. */
+  /** The number of nodes relative to today. Negative for fewer. */
   readonly more: number;
   readonly counts: Counts;
-  /** No site is ahead of another. */
+  /** True if the machines are balanced over the sites. */
   readonly isEven: boolean;
 }
 
 /**
- * Up to `machines` more, or with a `sign` of -1 fewer, each at the site that is furthest behind. Sites that differ by one
- * machine are evened out. Where they differ by more, or are tiers, that is meant, and all get the same number.
- * `keepsEach`: no site gives up its last machine.
+ * Returns the steps that add up to `machines` machines, or remove them if `sign` is -1. Each step changes the site
+ * that is furthest behind. Sites that differ by one machine are evened out. A larger difference, or different tiers,
+ * counts as intended, and then all sites change by the same number. With `keepsEach`, no site loses its last machine.
  */
 export function nodeSteps(
   sites: readonly Site[],
@@ -33,7 +33,7 @@ export function nodeSteps(
   const steps: NodeStep[] = [];
   for (let more = 0; steps.length < machines; ) {
     const open = [...counts].filter(([, count]) => sign > 0 || count > Number(keepsEach));
-    // Of equal sites the first gets a machine, and the last loses one.
+    // Among equal sites, the first gains a machine and the last loses one.
     const [next] = (sign > 0 ? open : open.reverse()).sort((a, b) => lead(a) - lead(b));
     if (next === undefined) break;
     const [site, count] = next;
@@ -47,7 +47,10 @@ export function nodeSteps(
   return steps;
 }
 
-/** The nodes that a site gives up to have `count` machines. Of equal machines those with the last names go. */
+/**
+ * Returns the nodes to remove so that a site has `count` machines. Among equal machines, those whose names sort last
+ * are removed.
+ */
 export function leaving(site: Site, count: number): Node[] {
   return [...site.removed(Math.max(0, site.present - count))].flatMap(([group, machines]) =>
     group.machines

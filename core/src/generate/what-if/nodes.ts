@@ -1,4 +1,4 @@
-/** The number of nodes of a component. New ones go where `size` would order them. */
+/** Defines the control for the number of nodes of a component. New nodes are placed where `size` would order them. */
 
 import { addNodes, morePods } from '../../answers/size/add-nodes';
 import { newMachinesOf } from '../../answers/size/new-machines';
@@ -40,7 +40,7 @@ const messages = {
   observed: tr('The measured use of each {name} in the plan is scaled to the new number.'),
 };
 
-/** Undefined for a component that the cluster does not have. */
+/** Returns the control, or undefined if the cluster does not have the component. */
 export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Knob | undefined {
   const { cluster, plan } = draft;
   const described = describeCluster(cluster, plan);
@@ -103,7 +103,7 @@ function adding(
   const edits = addNodes(described, orders, usedAddresses);
   if (edits === undefined || cluster.kubernetes !== undefined) return edits && { edits };
   const machines = newMachinesOf(described, orders, usedAddresses);
-  // Only a plan can say where a TiDB server is, and `addNodes` creates none.
+  // Only a plan can locate a TiDB server, and `addNodes` does not create a plan.
   const placed = plan?.root === undefined && component === 'tidb' ? machines : [];
   const entries = placed.flatMap(({ address, processes: [first] }) =>
     first === undefined || Object.keys(first.labels).length === 0
@@ -121,7 +121,7 @@ function adding(
 function removing(draft: Draft, component: Component, counts: Counts): Writing | undefined {
   const ids = [...counts].flatMap(([site, count]) => leaving(site, count).map(({ id }) => id));
   const edits = removeNodes(draft, new Set(ids));
-  // Kubernetes chooses the Pods that go.
+  // Kubernetes chooses which Pods are removed.
   if (edits === undefined || draft.cluster.kubernetes !== undefined) return edits && { edits };
   return {
     edits,
@@ -136,7 +136,10 @@ function someOf(all: readonly string[]): Message | string {
   return all.length > namedMost ? message(messages.more, { names, count: all.length - namedMost }) : names;
 }
 
-/** `ids` are nodes of one component. Undefined where the files do not list each of them by itself. */
+/**
+ * Returns the edits that remove the nodes `ids` of one component, or undefined if the files do not list each node
+ * separately.
+ */
 function removeNodes(draft: Draft, ids: ReadonlySet<string>): Edit[] | undefined {
   const { cluster, plan } = draft;
   const gone = cluster.instances.filter(({ id }) => ids.has(id));
@@ -164,7 +167,7 @@ function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
   });
 }
 
-/** An entry for a machine on which nothing runs is an error of the plan. */
+/** Removes the plan's entries for machines that become empty, because such an entry is an error. */
 function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>): Edit[] {
   const hosts = asMap(find(plan?.root, 'hosts')?.value);
   if (hosts === undefined) return [];

@@ -1,4 +1,4 @@
-/** Writes the disk or the memory of TiKV's machines into the plan, and leaves that of all other machines alone. */
+/** Writes the disk or the memory of TiKV's machines into the plan, without changing any other machine. */
 
 import { groupBy } from '../../base/collections/maps';
 import { stringText } from '../../base/text/edit/render';
@@ -13,14 +13,14 @@ import type { Draft } from './draft';
 
 export type Part = 'disk' | 'memory';
 
-/** Bytes that the plan gives the machine of an instance. */
+/** Returns the bytes that the plan gives the machine of an instance. */
 export function plannedSize({ resources }: Instance, part: Part): number | undefined {
   return part === 'disk' ? resources.machineDiskBytes : resources.machineMemoryBytes?.value;
 }
 
 /**
- * A size that only the machines of TiKV read is changed where it stands. Otherwise they get an entry that outranks it:
- * that of the component, or that of the machine where it runs something else too.
+ * Returns the changes that set the size. A size that only TiKV's machines use is edited in place. Otherwise an entry
+ * of higher priority is added: for the component, or for the machine if it also runs something else.
  */
 export function writePlanned(
   { cluster, plan }: Draft,
@@ -39,7 +39,7 @@ export function writePlanned(
   const edits: Edit[] = [];
   const entries = new Map<string, PlanEntry>();
   for (const [machine, own] of groupBy(stores, machineOf)) {
-    // PD and TiDB beside a store have its memory, but perhaps a disk of their own.
+    // PD and TiDB on a store's machine share its memory, but may have their own disk.
     const guests = (machines.get(machine) ?? []).filter(
       (one) => !isTiKV(one) && (part === 'memory' || one.role === 'tiflash'),
     );
@@ -71,7 +71,7 @@ function machineOf({ host, id }: Instance): string {
   return host?.value ?? id;
 }
 
-/** Where the plan gives an instance its size: for its machine, else for its component, else for all. */
+/** Returns the plan entry that gives an instance its size: that of its machine, else of its component, else the default. */
 function sourceOf(
   plan: Plan | undefined,
   instance: Instance,
@@ -90,7 +90,7 @@ function sourceOf(
   return undefined;
 }
 
-/** A disk as it is written, perhaps with another size. */
+/** Returns a disk in its original spelling, optionally with a new size. */
 function diskYaml({ path, size, iops, bandwidth }: Disk, newSize: string | undefined): string {
   const spelled = (at: Place | undefined) => at?.block.text.slice(at.from, at.to);
   const fields = {

@@ -15,12 +15,18 @@ const messages = {
   ),
 };
 
-/** Whether a size that was read is the one that was meant. Files spell it with three digits, or in whole GiB. */
+/**
+ * Returns true if a size that was read back is close to the intended one. Files round sizes to three digits or to
+ * whole GiB.
+ */
 export function isAbout(read: number | undefined, meant: number, tolerance = 0.01): boolean {
   return read !== undefined && Math.abs(read - meant) <= tolerance * meant;
 }
 
-/** What is wrong with `after`, which is `before` with the edits of `knob` for `value`. Undefined if nothing is. */
+/**
+ * Returns what is wrong with `after`, which is `before` with the control's edits for `value`, or undefined if it is
+ * correct.
+ */
 export function unwanted(
   before: Draft,
   after: Draft,
@@ -39,7 +45,7 @@ export function unwanted(
   return isExact ? undefined : message(messages.missed, { label: message(label), value: print(value) });
 }
 
-/** An error of syntax or shape that only `after` has. */
+/** Returns an error of syntax or shape that `after` has and `before` does not. */
 export function newError(before: Draft, after: Draft): Finding | undefined {
   const known = groupBy(readingErrors(before), ({ code }) => code);
   return [...groupBy(readingErrors(after), ({ code }) => code)]

@@ -1,4 +1,4 @@
-/** Reasons that several values have in common for which they cannot be changed. */
+/** Lists the reasons why a value cannot be changed that several controls share. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -11,17 +11,17 @@ const messages = {
   ),
 };
 
-/** Why the file of a cluster is not to be edited. */
+/** Returns a refusal if the cluster's file is TiUP's `meta.yaml`, which must not be edited. */
 export function ownedByTiUP({ kind }: Cluster): Message | undefined {
   return kind === 'tiup-meta' ? message(messages.meta) : undefined;
 }
 
-/** An edit would change no answer, because a dump has the value too. `at` is any place in that dump. */
+/** Returns a refusal if a dump gives the value, so that an edit would change no answer. `at` is any place in that dump. */
 export function overruled(at: Place | undefined): Message | undefined {
   return at && message(messages.dumped, { path: at.block.path.split('/').slice(-2).join('/') });
 }
 
-/** Where the dump of the stores lists its first one. */
+/** Returns the place of the first store in the dump of the stores. */
 export function storesDump({ running }: Cluster): Place | undefined {
   return running?.state.stores?.[0]?.at;
 }

@@ -1,4 +1,4 @@
-/** The copies of each Region: PD's `replication.max-replicas`. */
+/** Defines the control for the copies of each Region: PD's `replication.max-replicas`. */
 
 import { message, tr, verbatim } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
@@ -33,7 +33,7 @@ const messages = {
 const key = 'replication.max-replicas';
 const path = key.split('.');
 
-/** The voters of the main class of data. */
+/** Returns the control. Its value is the number of voters of the main class of data. */
 export function replicasKnob({ cluster, plan }: Draft): Knob {
   const described = describeCluster(cluster, plan);
   const { classes, standings, demand } = described;
@@ -68,7 +68,10 @@ export function replicasKnob({ cluster, plan }: Draft): Knob {
   };
 }
 
-/** PD makes the rule pd/default from the setting, unless a file or a dump replaces it. */
+/**
+ * Returns true if placement rules override `max-replicas`. PD derives the rule pd/default from the setting, unless a
+ * file or a dump replaces that rule.
+ */
 function isRuled({ placement }: Cluster, { classes: [main], rules }: Description): boolean {
   const stated = placement?.ruleFiles.flatMap((file) => file.rules.map(({ rule }) => rule)) ?? [];
   return rules !== undefined && (stated.some(isDefault) || !followsSetting(main?.rules ?? []));
@@ -94,10 +97,10 @@ function setReplicas(cluster: Cluster, count: number): readonly Edit[] {
   return root === undefined ? [] : setShared(root, 'pd', isNested ? path : [key], count);
 }
 
-/** In the maps of a manifest a dot does not stand for a section. */
+/** Sets the replicas in a manifest, with nested keys: in a manifest's maps, a dot does not separate sections. */
 function setInManifest({ pods, config }: PodSet, count: number): readonly Edit[] {
   const own = resolve(find(pods, 'config')?.value);
-  // The settings may stand in a ConfigMap.
+  // The settings may be in a ConfigMap.
   const toml = own?.kind === 'scalar' && own.text.trim() !== '' ? own : config && tomlHostOf(config);
   if (toml !== undefined) return setTomlValue(toml, path, count);
   if (own?.kind === 'map') return setPath(own, path, count);

@@ -18,12 +18,15 @@ const messages = {
   lost: tr('With this value the files would no longer describe a whole cluster.'),
 };
 
-/** New nodes are copies of present ones, so hardware comes first. Sliders move most often, and come last. */
+/**
+ * The order of writing. New nodes are copies of present ones, so hardware comes first. Sliders change most often, and
+ * come last.
+ */
 const order: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];
 
 export type Setting = readonly [key: WhatIfKey, value: number];
 
-/** Those of the wanted values that differ from the present ones, in the order in which they are written. */
+/** Returns the wanted values that differ from the present ones, in the order in which they are written. */
 export function settingsOf(draft: Draft, wanted: Wanted): Setting[] {
   return order.flatMap((key): Setting[] => {
     const value = wanted[key];
@@ -31,7 +34,10 @@ export function settingsOf(draft: Draft, wanted: Wanted): Setting[] {
   });
 }
 
-/** The draft with one more value. Refuses where the files would not have that value afterwards, or something else would change. */
+/**
+ * Returns the draft with one more value. Refuses if the edited files would not have that value, or would have a new
+ * error.
+ */
 export function withSetting(draft: Draft, [key, value]: Setting): Result<Draft> {
   const knob = knobOf(draft, key);
   if (knob === undefined) return refused(messages.none, { key });
@@ -43,7 +49,7 @@ export function withSetting(draft: Draft, [key, value]: Setting): Result<Draft> 
   return problem === undefined ? after : { ok: false, problem };
 }
 
-/** The draft after these edits and entries, read anew. */
+/** Applies the edits and entries, and returns the draft after reading its files again. */
 export function withWriting(draft: Draft, writing: Writing): Result<Draft> {
   const { entries = [], notes = [] } = writing;
   const checked = checkEdits(

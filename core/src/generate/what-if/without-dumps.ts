@@ -1,4 +1,7 @@
-/** A dump of the stores outranks the files, so no edit would change an answer. Its measurements move into the plan instead. */
+/**
+ * Moves the measurements of a dump of the stores into the plan. The dump takes priority over the files, so no edit
+ * would otherwise change an answer.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -40,9 +43,9 @@ interface Pair {
 }
 
 /**
- * The cluster of the files, with the data and the disks that the dumps measured. Undefined without a dump of the stores, and
- * where the files cannot stand in for it: a store has other labels, is being removed, or has a disk that the plan cannot give
- * or that other data fills.
+ * Returns the cluster of the files alone, with the data and disks that the dumps measured. Returns undefined if there
+ * is no dump of the stores, or if the files cannot replace it: a store has other labels, is being removed, or has a
+ * disk that the plan cannot describe or that other data fills.
  */
 export function withoutDumps(draft: Draft): Draft | undefined {
   const bare = draft.cluster.running?.state.stores && bareDraft(draft);
@@ -66,7 +69,7 @@ export function withoutDumps(draft: Draft): Draft | undefined {
   return isSame ? moved.result : undefined;
 }
 
-/** The draft without the dumps of stores and Regions. It keeps the version that they gave. */
+/** Returns the draft without the dumps of stores and Regions, but with the version that they gave. */
 function bareDraft(draft: Draft): Draft | undefined {
   const {
     cluster: { version },
@@ -86,7 +89,10 @@ function bareDraft(draft: Draft): Draft | undefined {
   );
 }
 
-/** Stores that only one side has are those of a change that is not rolled out yet. */
+/**
+ * Pairs the stores of both sides. A store on only one side belongs to a change that is not rolled out yet, and is
+ * skipped.
+ */
 function pairsOf(running: Description, files: Description): Pair[] {
   const byAddress = new Map(files.stores.map((one) => [one.node.id, one]));
   return running.stores.flatMap((dumped) => {
@@ -95,7 +101,7 @@ function pairsOf(running: Description, files: Description): Pair[] {
   });
 }
 
-/** The measured amounts that the files lack, or give otherwise. */
+/** Returns entries for the measured amounts that the files lack or give differently. */
 function amountEntries(running: Description, stated: Description): PlanEntry[] {
   const { stores } = stated.demand.subject;
   const amountsOf = ({ demand: { subject } }: Description) => [
@@ -113,7 +119,10 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
   );
 }
 
-/** One size for all TiKV where each has a machine with one disk of that size. Otherwise an entry for each machine. */
+/**
+ * Returns the changes for the disks: one size for all TiKV if each machine has one disk of that size, otherwise an
+ * entry for each machine.
+ */
 function diskWriting(pairs: readonly Pair[], bare: Draft) {
   const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
   const lacking = machines.filter((own) => !hasDisks(own));
@@ -135,7 +144,7 @@ function diskWriting(pairs: readonly Pair[], bare: Draft) {
   };
 }
 
-/** Several disks are told apart by the `data_dir` of their stores. */
+/** Returns the plan entry for one machine. Several disks are identified by the `data_dir` of their stores. */
 function machineEntry(own: readonly [Pair, ...Pair[]], { cluster }: Draft): PlanEntry {
   const home = ['hosts', own[0].stated.node.machineName];
   const disks = disksOf(own, 'dumped').map((pair) => {
@@ -147,12 +156,12 @@ function machineEntry(own: readonly [Pair, ...Pair[]], { cluster }: Draft): Plan
     : { path: [...home, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' };
 }
 
-/** The first store on each disk. */
+/** Returns the first store on each disk. */
 function disksOf(pairs: readonly Pair[], side: keyof Pair): Pair[] {
   return [...groupBy(pairs, (pair) => pair[side].disk).values()].map(([first]) => first);
 }
 
-/** The files give these stores as many disks as the dump, and of its sizes. */
+/** Returns true if the files give these stores the same number and sizes of disks as the dump. */
 function hasDisks(pairs: readonly Pair[]): boolean {
   return (
     pairs.every((pair) => isAbout(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
@@ -164,22 +173,25 @@ function dumpedBytes({ dumped }: Pair): number {
   return dumped.store.capacityBytes;
 }
 
-/** In the units of pd-ctl. */
+/** Formats a size in binary units, as pd-ctl does. */
 function dumpedSize(bytes: number): string {
   return sizeYaml(bytes, 'binary');
 }
 
-/** The store stands in the same place on both sides, and is Offline on both or on neither. */
+/** Returns true if the store has the same failure domains on both sides, and is Offline on both or on neither. */
 function hasPlace({ dumped, stated }: Pair): boolean {
   const keyOf = ({ node, state }: DescribedStore) =>
     JSON.stringify([[...node.domains].sort(), state === 'Offline']);
   return keyOf(dumped) === keyOf(stated);
 }
 
-/** Of a disk. TiKV's placeholder file and the blocks that ext4 reserves take 5 % each, and neither counts as used. */
+/** The fraction of a disk that is not counted as used: TiKV's placeholder file and ext4's reserved blocks take 5 % each. */
 const overheadShare = 0.1;
 
-/** Whether a dump shows much more on a disk than its stores and their known neighbours. No key of the plan can say that. */
+/**
+ * Returns true if a dump shows much more on a disk than its stores and known co-tenants use. No key of the plan can
+ * express that.
+ */
 function hasOtherData(running: Description, files: Description): boolean {
   const otherBytes = ({ stores }: Description, { store, disk }: DescribedStore) =>
     store.capacityBytes -

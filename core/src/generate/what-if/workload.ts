@@ -1,4 +1,4 @@
-/** Data, QPS and growth. They stand in the plan, and the measurements that depend on them are carried along. */
+/** Defines the controls for data, QPS and growth. They edit the plan, and scale the measurements that depend on them. */
 
 import { scaleObserved } from '../../answers/size/observed';
 import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
@@ -37,13 +37,13 @@ const messages = {
 
 const secondsOfDay = 86_400;
 
-/** Bytes. A size that is estimated from other facts is shown as such. */
+/** Returns the control for the data, in bytes. A size that is estimated from other facts is marked as an estimate. */
 export function dataKnob({ cluster, plan }: Draft): Knob {
   const { workload, measured } = describeCluster(cluster, plan).demand.subject;
   const known = workload.given.get('data');
   const family = familiesOf(cluster, plan).data;
   const print = (bytes: number) => printBytes(bytes, family);
-  // `1.2 TiB` is no whole number of bytes, and the steps are.
+  // Round, because the steps are whole bytes and `1.2 TiB` is not.
   const present = known && Math.round(known.value.mid);
   const isGiven = plan?.workload.data !== undefined && known?.source === sources.plan;
   const isEstimate = known !== undefined && !isGiven && known.source !== sources.counted;
@@ -74,12 +74,12 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
   };
 }
 
-/** Queries a second at the peak. */
+/** Returns the control for the queries a second at the peak. */
 export function qpsKnob({ plan }: Draft): Knob {
   const { workload, observed } = plan ?? {};
   const known = (workload?.qps ?? observed?.qps)?.value;
   const present = known?.mid;
-  // Without observed.qps a measured use counts as that of the planned load, whatever that is.
+  // Without observed.qps, a measured CPU use is assumed to belong to the planned load, even if that load changes.
   const isLoose = (observed?.tidbCpu ?? observed?.tikvCpu) !== undefined && observed?.qps === undefined;
   return {
     key: 'qps',
@@ -108,7 +108,10 @@ export function qpsKnob({ plan }: Draft): Knob {
 
 const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 125, 150, 200, 300];
 
-/** A share a year. Bytes a day stand at the share that they add in the first year. */
+/**
+ * Returns the control for growth, as a fraction a year. Bytes a day are converted to the fraction that they add in
+ * the first year.
+ */
 export function growthKnob({ cluster, plan }: Draft): Knob {
   const growth = plan?.workload.growth;
   const data = describeCluster(cluster, plan).demand.subject.workload.given.get('data')?.value.mid;
@@ -137,7 +140,7 @@ export function growthKnob({ cluster, plan }: Draft): Knob {
   };
 }
 
-/** The edits that multiply those of these measurements that the plan has, and a note that names them. */
+/** Returns the edits that multiply the plan's measurements `keys` by `factor`, and a note that names them. */
 export function scaledAlong(
   plan: Plan | undefined,
   keys: readonly (keyof Observed)[],
@@ -151,7 +154,10 @@ export function scaledAlong(
   };
 }
 
-/** From a tenth of the present value to ten times as much. */
+/**
+ * Returns round steps from a tenth of the present value to ten times as much, or from `least` to `most` if it is
+ * unknown.
+ */
 function around(present: number | undefined, least: number, most: number): number[] {
   return present ? roundNumbers(present / 10, present * 10) : roundNumbers(least, most);
 }
