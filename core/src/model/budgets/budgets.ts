@@ -1,4 +1,4 @@
-/** What fills the memory of each machine and Pod, and the space of each disk. */
+/** Collects the budgets: what fills the memory of each machine and Pod, and the space of each disk. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -11,19 +11,20 @@ import type { OwnBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
 
-/** The budgets of the nodes that are there, `month` months from now: memory first, each kind in the order of the file. */
+/** Returns the budgets of the present nodes, `month` months from now: memory first, then disks, each in file order. */
 export function budgetsOf(described: Description, month: number): readonly OwnBudget[] {
   return [...memoryBudgetsOf(described, month), ...spaceBudgetsOf(described, month)];
 }
 
-/** Returns budgets with equal figures together, in the order of their first. */
+/** Groups the budgets with equal figures, in the order of their first occurrence. */
 export function equalBudgets<One extends OwnBudget>(budgets: readonly One[]): [One, ...One[]][] {
-  // Copies of one budget share its `neededBytes`, and most of a thousand budgets are copies.
+  // Copies of a budget share one `neededBytes` object, so it is a cheap cache key. In a large cluster most budgets
+  // are copies.
   const keys = new Map<Interval, string>();
   return [...groupBy(budgets, (one) => cached(keys, one.neededBytes, () => figuresOf(one))).values()];
 }
 
-/** The budgets as `size` gives them: equal ones are one, and all figures are whole bytes. */
+/** Returns the budgets as `size` reports them: equal budgets are merged, and all figures are whole bytes. */
 export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
   return equalBudgets(budgets).map((equal) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =

@@ -1,4 +1,4 @@
-/** What a machine for Prometheus, Grafana and Alertmanager must have, before there is a topology with it. */
+/** Sizes a machine for Prometheus, Grafana and Alertmanager that is not in any topology yet. */
 
 import { sum } from '../../base/collections/sum';
 import { allInputs, formulasOf } from '../../engines/formula/catalogue';
@@ -8,10 +8,13 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { planOverrides, value } from '../sizing/given';
 import { systemNeeds } from '../sizing/memory/process-needs';
 
-/** TiUP's default. */
+/** TiUP's default retention of metrics. */
 const retentionSeconds = 30 * 86_400;
 
-/** Bytes, by the middle figures of the budgets, for a cluster of so many other processes, of which `stores` are TiKV or TiFlash. */
+/**
+ * Returns the bytes needed to monitor `processes` other processes, of which `stores` are TiKV or TiFlash. Uses the
+ * middle estimates.
+ */
 export function monitoringNeeds(
   processes: number,
   stores: number,

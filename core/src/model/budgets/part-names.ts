@@ -1,9 +1,9 @@
-/** The parts of the budgets in words. */
+/** Names the parts of the budgets for display. */
 
 import { composed, type Template, tr, trAs, translate } from '../../base/messages/message';
 import type { BudgetPart } from '../results/budget';
 
-/** In the order in which they are shown. */
+/** The names of the parts, in display order. */
 export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
   'block-cache': tr('block cache'),
   memtables: tr('memtables'),
@@ -24,7 +24,7 @@ export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
   reserve: tr('reserve'),
 };
 
-/** The same as a title. */
+/** Returns the name of a part, capitalised as a title. */
 export function partTitle(name: BudgetPart['name']): Template {
   return composed((language) => {
     const text = translate(partNames[name], language);

@@ -1,4 +1,4 @@
-/** How much of each resource the workload uses with all nodes up, and when it passes its limit. */
+/** Computes how much of each resource the workload uses with all nodes up, and the month in which it exceeds its limit. */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
@@ -19,7 +19,7 @@ import { memoryLoadsByComponent } from '../sizing/memory/loads';
 import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
 
-/** The first to reach its limit first; of those that have passed it, the one that is used most. */
+/** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
   const demand = onStatedDisks(cluster.demand);
   const loaded = { ...demand, works: demand.works.filter(({ resource }) => resource !== 'memory') };
@@ -50,7 +50,7 @@ function rankOf({ month }: Use): number {
   return month ?? Number.MAX_SAFE_INTEGER;
 }
 
-/** Caches fill whatever memory there is, so memory is listed only for a component with a budget that does not hold. */
+/** Returns the memory use of each component whose budget is exceeded. Others are omitted, because caches fill any memory. */
 function memoryUses(cluster: Description, horizon: number): Use[] {
   return [...memoryLoadsByComponent(cluster.demand.subject).keys()].flatMap((component) => {
     const budgetsIn = (month: number) =>
@@ -85,8 +85,8 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
 }
 
 /**
- * The judge of capacity assumes that PD has used the room of all disks alike. Today the fullest disk is the one that a dump shows,
- * or else the one that PD's score fills most.
+ * Corrects a disk's use for uneven filling, because the capacity judge assumes that PD fills all disks evenly. The
+ * fullest disk today is the one that a dump shows, or else the one that PD's score fills most.
  */
 function withActualFill(usage: Usage, cluster: Description, month: number): Usage {
   const { component, resource, use, limit } = usage;
@@ -99,7 +99,10 @@ function withActualFill(usage: Usage, cluster: Description, month: number): Usag
   return fullest.use > use || (isToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
 }
 
-/** Returns the fullest TiKV disk with all nodes up. PD keeps a small disk at its `limit` until the large ones get there too. */
+/**
+ * Returns the fullest TiKV disk with all nodes up. PD keeps a small disk at its `limit` until the large disks reach
+ * it too.
+ */
 function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> | undefined {
   const demand = onStatedDisks(cluster.demand);
   const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).find(
@@ -108,18 +111,21 @@ function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> 
   return placed && { ...placed, use: Math.min(placed.use, limit) };
 }
 
-/** The CPU of the store that leads the Region which takes all inserts; more stores take nothing off it. */
+/**
+ * Raises TiKV's CPU use to that of the store that leads the hot Region, which receives all inserts. More stores do
+ * not relieve that store.
+ */
 function withHotRegion(usage: Usage, demand: Demand, month: number): Usage {
   if (usage.component !== 'tikv' || usage.resource !== 'cpu') return usage;
   const own = hotLeaderUse(demand, month);
-  // Its followers do the other half; the rest of the work is everybody's.
+  // The hot Region's followers use as much CPU as its leader. All other load is even.
   return {
     ...usage,
     use: Math.max(usage.use, own + Math.max(0, usage.use - (2 * own) / demand.subject.stores)),
   };
 }
 
-/** The use of the busiest CPU of TiDB and TiKV, against what the formulas give for equal machines of their own. */
+/** Returns the ratio of the busiest CPU of TiDB and TiKV to the formulas' figure for equal, dedicated machines. */
 export function cpuSkew(cluster: Description, demand: Demand): number {
   const uses = usagesAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).filter(
     ({ component, resource }) => resource === 'cpu' && (component === 'tidb' || component === 'tikv'),

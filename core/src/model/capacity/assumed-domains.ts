@@ -1,4 +1,4 @@
-/** Places for the machines whose failure domain no file gives. */
+/** Assigns assumed places to the machines whose failure domain no file gives. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -9,10 +9,10 @@ import { type Fleet, type Group, type Labels, nodeCount, partOf, processesOf } f
 import { fleetWithOtherBytes } from './other-bytes';
 import { domainPath } from './tolerance';
 
-/** Clouds have at least three zones in a region, and three copies need as many. */
+/** The assumed domains if none is known. Clouds have at least three zones in a region, and three copies need as many. */
 const usualDomains = ['?1', '?2', '?3'];
 
-/** Whether a label value was made up here. */
+/** Returns true if a label value is one of the assumed domains. */
 export function isAssumedValue(value: string): boolean {
   return usualDomains.includes(value);
 }
@@ -22,7 +22,10 @@ export interface PlacedFleet extends Fleet {
   readonly unplaced: readonly Node[];
 }
 
-/** The fleet that the judge sizes. Such machines are spread evenly over the stores' domains, or over three where none is known. */
+/**
+ * Returns the fleet for the capacity judge. Machines without a known domain are spread evenly over the stores'
+ * domains, or over three if none is known.
+ */
 export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
   const fleet = fleetWithOtherBytes(cluster);
   const { keys } = fleet.tolerance;
@@ -50,7 +53,10 @@ export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
   return { ...fleet, groups, unplaced };
 });
 
-/** TiDB Operator gives a store the labels of its Node. Elsewhere PD does not learn the assumed place. */
+/**
+ * Spreads a group over `places`. `setsLabels` is true under TiDB Operator, which gives a store the labels of its
+ * Node; elsewhere PD does not see the assumed place.
+ */
 function spreadOver(
   group: Group,
   places: readonly Labels[],

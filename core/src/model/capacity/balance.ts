@@ -1,6 +1,6 @@
 /**
- * How PD's region score divides the data among unequal disks. PD gives nearly empty disks equal amounts and nearly full ones
- * amounts in proportion to their size, so a small disk is always the fullest.
+ * Models how PD's region score divides the data among unequal disks. PD gives nearly empty disks equal amounts, and
+ * nearly full disks amounts in proportion to their size, so a small disk is always the fullest.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -9,22 +9,25 @@ import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score
 import { diskOf, foreignBytesOf } from './fleet';
 import type { Stores } from './spread';
 
-/** One kind of store, with the bytes that a division in proportion to the disks gives it. */
+/** One kind of store, with the bytes that it would hold if the data were divided in proportion to the disks. */
 export interface Balanced extends Stores {
   readonly bytes: number;
 }
 
-/** The score at some amounts of data. Between two points it is taken as a straight line. */
+/** The score at several amounts of data. Values between two points are interpolated linearly. */
 type ScoreCurve = readonly { readonly bytes: number; readonly score: number }[];
 
-/** The score rises steeply before the low-space line. Each point of a curve leaves this share of the distance to it. */
+/**
+ * The factor by which each point of a curve reduces the distance to the low-space threshold, near which the score
+ * rises steeply.
+ */
 const approach = 0.85;
 const points = 40;
 const halvings = 50;
 
 /**
  * Returns the bytes of each store once all scores are equal. PD moves copies only among stores that the rules treat
- * alike, and those are the ones that are equally full in `stores`.
+ * alike, which are those that are equally full in `stores`.
  */
 export function balancedBytes(stores: readonly Balanced[], lowSpaceRatio: number): number[] {
   const result = new Map<Balanced, number>();

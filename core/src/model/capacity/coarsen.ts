@@ -1,4 +1,4 @@
-/** Leaves out the labels that change no store's share, so that more machines are alike. */
+/** Removes the labels that change no store's share, so that more machines fall into the same group. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -7,8 +7,8 @@ import type { CopyRule } from './copy-rules';
 import { type Fleet, type Group, type Labels, pathOf } from './fleet';
 
 /**
- * The fleet without its finest level of places, typically racks, if no rule or objective names it and each place is too
- * small ever to be offered two copies of a Region.
+ * Returns the fleet without its finest level, typically racks, if no rule or objective names that level and each of
+ * its domains is too small ever to receive two copies of a Region.
  */
 export const coarsened = remembered((fleet: Fleet): Fleet => {
   const { groups, rules, tolerance } = fleet;
@@ -31,7 +31,7 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
         count: sum(alike.map(({ count }) => count)),
         place: without(alike[0].place),
         processes: alike[0].processes.map((one) => ({ ...one, labels: without(one.labels) })),
-        // Enough to name a failure, and a machine that it leaves.
+        // Two machines are enough: one to name a failure, and one that survives it.
         machines: alike.flatMap(({ machines }) => machines.slice(0, 2)),
       }),
     ),
@@ -39,7 +39,10 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
   return { rules, tolerance, groups: merged };
 });
 
-/** Whether one value of the label has so much of a rule's stores or disks that it would get more than a copy, once another fails. */
+/**
+ * Returns true if one value of the label has so many of a rule's stores or disks that it would hold more than one
+ * copy after another value fails.
+ */
 function hasLargeDomain(groups: readonly Group[], key: string, rule: number, copies: number): boolean {
   const places = [...groupBy(groups, ({ place }) => place.get(key)).values()];
   return [false, true].some((byDisk) => {

@@ -1,4 +1,4 @@
-/** The placement rules of a cluster, reduced to what decides how much each store holds and leads. */
+/** Reduces the placement rules of a cluster to the parts that decide how much each store holds and leads. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -10,15 +10,15 @@ import { isForTiflash } from '../description/classes';
 import type { Description } from '../description/describe';
 import type { Component } from '../results/size-result';
 
-/** Some copies of one class of data. */
+/** A rule for some copies of one class of data. */
 export interface CopyRule
   extends Pick<Rule, 'count' | 'labelConstraints' | 'locationLabels' | 'isolationLevel'> {
   readonly component: 'tikv' | 'tiflash';
-  /** Rules with the same number place the same data. */
+  /** The index of the class. Rules with the same index place the same data. */
   readonly dataClass: number;
-  /** Of all data, 0..1. */
+  /** The class's fraction of all data, from 0 to 1. */
   readonly share: number;
-  /** The stores with the lowest number that are up lead the data. Infinite for learners. */
+  /** The priority for leading: the live stores with the lowest number lead the data. Infinite for learners. */
   readonly leads: number;
 }
 
@@ -29,7 +29,10 @@ const leadOrder: Readonly<Record<RuleRole, number>> = {
   learner: Number.POSITIVE_INFINITY,
 };
 
-/** Rules that choose among the same stores become one, since a store takes only one copy of a Region. */
+/**
+ * Returns the copy rules of a cluster. Rules that select the same stores are merged, because a store holds only one
+ * copy of a Region.
+ */
 export function copyRulesOf({
   classes,
   stores,
@@ -38,7 +41,7 @@ export function copyRulesOf({
   unknownLabels,
 }: Description): CopyRule[] {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
-  // Labels that only Kubernetes knows cannot choose among the stores of a manifest.
+  // Drop constraints on labels that only Kubernetes has, because they cannot be evaluated for a manifest.
   const known = (rule: Rule): Rule => ({
     ...rule,
     labelConstraints: rule.labelConstraints.filter(({ key }) => !unknownLabels.includes(key)),
@@ -73,7 +76,7 @@ export function copyRulesOf({
   return result.some(({ component }) => component === 'tiflash') ? result : [...result, anyTiflash];
 }
 
-/** For replicas that the plan has and PD's rules do not have yet. */
+/** The fallback rule for TiFlash replicas that are in the plan but not yet in PD's rules. */
 const anyTiflash: CopyRule = {
   component: 'tiflash',
   count: 1,
@@ -85,7 +88,7 @@ const anyTiflash: CopyRule = {
   leads: leadOrder.learner,
 };
 
-/** The rules that may put copies on a store with these labels, by index. */
+/** Returns the indexes of the rules that may put copies on a store with these labels. */
 export function rulesFor(
   rules: readonly CopyRule[],
   component: Component,

@@ -1,4 +1,4 @@
-/** When TiKV's disks are filled beyond a share, by the judge's loads. Disks of unknown size never are. */
+/** Computes when TiKV's disks exceed a given fill, by the loads of the capacity judge. Disks of unknown size never do. */
 
 import { fewest } from '../../base/collections/fewest';
 import type { Description } from '../description/describe';
@@ -11,14 +11,14 @@ import { allUp } from './judge';
 import { onStatedDisks } from './stated-disks';
 import { loadsOf, usagesBeyond } from './usage';
 
-/** A century. */
+/** The limit of the search: a century. */
 const monthsMost = 1200;
-/** The share of a disk at which PD counts it as low on space. TiKV's placeholder file takes a part of it. */
+/** Returns the fill at which PD counts a disk as low on space, less the share of TiKV's placeholder file. */
 export function lowSpaceShare({ subject, sheet }: Demand): number {
   return subject.cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0);
 }
 
-/** Returns whether a disk is fuller than `share`, with all nodes up. */
+/** Returns true if any TiKV disk is fuller than `share`, with all nodes up. */
 export function isFilled(cluster: Description, share: number, outlook: Outlook): boolean {
   const work = diskWorkOf(onStatedDisks(cluster.demand), 'tikv');
   if (work === undefined) return false;
@@ -26,7 +26,7 @@ export function isFilled(cluster: Description, share: number, outlook: Outlook):
   return usagesBeyond(allUp(placedFleetOf(cluster)), loads).length > 0;
 }
 
-/** The first month in which that is so; 0 is today. Undefined where it never is. */
+/** Returns the first month in which a disk is fuller than `share` (0 is today), or undefined if that never happens. */
 export function monthFilled(cluster: Description, share: number, end: End): number | undefined {
   return fewest((month) => isFilled(cluster, share, { month, end }), 0, monthsMost);
 }

@@ -1,4 +1,4 @@
-/** Backups, a restore and the first import on the nodes that are there. */
+/** Estimates how long a backup, a restore and the first import take on the present nodes. */
 
 import { remembered } from '../../base/collections/remembered';
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
@@ -13,7 +13,7 @@ import type { Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { nodeParts } from './node-parts';
 
-/** The inputs of the formulas of backups that depend on the month and on where the copies are. */
+/** Returns the inputs of the backup formulas that depend on the month and on the placement of the copies. */
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
 
@@ -51,12 +51,15 @@ const sheetIn = remembered((cluster: Description, month: string) =>
   ]),
 );
 
-/** The cluster's formulas, with those of backups and of the bill for `month`. */
+/** Returns the cluster's sheet of formulas, with the inputs for backups and the bill in `month`. */
 export function backupSheet(cluster: Description, month: number): Sheet {
   return sheetIn(cluster, `${month}`);
 }
 
-/** A backup and a restore are of the data of `month`, and the import is of today's. Empty where the data is unknown. */
+/**
+ * Returns the durations. Backup and restore use the data of `month`, and the import uses today's. Empty if the data
+ * is unknown.
+ */
 export function durationsOf(cluster: Description, month: number): Duration[] {
   const sheet = backupSheet(cluster, month);
   return (['backup', 'restore', 'import'] as const).flatMap((what) => {

@@ -1,4 +1,4 @@
-/** The single failures that a fleet must survive, one of each kind. */
+/** Lists the single failures that a fleet must survive, one of each kind. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
@@ -7,12 +7,15 @@ import { type Fleet, type Group, type Process, partOf, pathOf } from './fleet';
 import { domainPath, isAt } from './tolerance';
 
 export interface SingleFailure {
-  /** As `--fail` takes it. Empty for a machine that is still to be bought, or a domain without a name. */
+  /** The domain in the syntax of `--fail`. Empty for a machine that is still to be bought, or a domain without a name. */
   readonly domain: string;
   readonly survivors: readonly Group[];
 }
 
-/** Two failures are of one kind if they take alike machines out of alike places. The widest come first. */
+/**
+ * Returns one failure of each kind, widest first. Two failures are of one kind if they remove equal machines from
+ * equal places.
+ */
 export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
   const kindInPlace = kindsInDomain(groups);
@@ -35,8 +38,9 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
 }
 
 /**
- * Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. Losing one of
- * several stores can need more room than losing the machine, because its copies may have only the other stores to go to.
+ * Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. Losing one
+ * of several stores can need more room than losing the machine, because only the machine's other stores may be able
+ * to take its copies.
  */
 function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
   const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
@@ -63,7 +67,7 @@ function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string)
   return [...groupBy(items, kindOf).values()].map(([first]) => first);
 }
 
-/** The kind of a machine, together with the contents of each domain around it. */
+/** Returns a function that classifies a group by its machine and by the contents of each enclosing domain. */
 export function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
   const numbers = new Map<string, number>();

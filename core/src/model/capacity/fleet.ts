@@ -1,6 +1,6 @@
 /**
- * The machines of a cluster as the judge sees them. Machines that are alike and stand in the same place are one group,
- * so that a thousand stores cost little more than ten.
+ * Builds the fleet: the machines of a cluster as the capacity judge sees them. Equal machines in the same place form
+ * one group, so that judging a thousand stores costs little more than judging ten.
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
@@ -22,44 +22,44 @@ import { type Tolerance, toleranceOf } from './tolerance';
 /** Label values by key, coarse to fine. Keys are in lower case. */
 export type Labels = ReadonlyMap<string, string>;
 
-/** Stands for a label value that no other machine has, such as its host name. */
+/** A placeholder for a label value that no other machine has, such as a host name. */
 export const ownValue = '*';
 
 export interface Process {
-  /** On its machine. */
+  /** The index of the process on its machine. */
   readonly index: number;
   readonly component: Component;
-  /** Those of a store that the rules look at. */
+  /** The labels of a store that the rules use. */
   readonly labels: Labels;
-  /** The rules that may put copies on it, by index. */
+  /** The indexes of the rules that may put copies on this process. */
   readonly rules: readonly number[];
-  /** Its disk less what neighbours take, or the usual one where that is not known. Only the ratios between stores count. */
+  /** The size of its disk less what co-tenants use, or the usual size if unknown. Only the ratios between stores matter. */
   readonly diskWeight: number;
 }
 
 export interface Group {
-  /** Of machines. */
+  /** The number of machines. */
   readonly count: number;
-  /** Equal for machines with the same processes, hardware and rules, wherever they stand. */
+  /** A key that is equal for machines with the same processes, hardware and rules, in any place. */
   readonly kind: string;
   readonly processes: readonly Process[];
   readonly pools: readonly Pool[];
-  /** The plan gives their hardware under `hosts`, and not as that of the component. */
+  /** True if the plan gives the hardware of these machines under `hosts`, instead of for the component. */
   readonly isSpecial?: boolean;
-  /** Where the machines stand, as far as it is known. */
+  /** The location of the machines, as far as it is known. */
   readonly place: Labels;
-  /** The nodes of each machine by the index of their process. Empty for machines that are still to be bought. */
+  /** The nodes of each machine, by process index. Empty for machines that are still to be bought. */
   readonly machines: readonly (readonly Node[])[];
 }
 
 export interface Fleet {
   readonly groups: readonly Group[];
   readonly rules: readonly CopyRule[];
-  /** The failure that the plan wants to survive. */
+  /** The failure that the plan requires the cluster to survive. */
   readonly tolerance: Tolerance;
 }
 
-/** The fleet of a described cluster. The order of the groups does not depend on that of the file. */
+/** Returns the fleet of a described cluster. The order of the groups does not depend on the order in the file. */
 export const fleetOf = remembered((cluster: Description): Fleet => {
   const rules = copyRulesOf(cluster);
   const tolerance = toleranceOf(cluster);
@@ -128,13 +128,13 @@ function hasOwnHardware(host: HostPlan | undefined): boolean {
 interface Member extends Equipped {
   readonly node: Node;
   readonly component: Component;
-  /** As PD holds them. Only stores have some. */
+  /** The labels as PD stores them. Empty unless the member is a store. */
   readonly labels: readonly StoreLabel[];
-  /** Equal for equal hardware. */
+  /** A key that is equal for equal hardware. */
   readonly signature: string;
 }
 
-/** TiKV first: its labels say best where a machine stands. */
+/** Returns the nodes that carry load, TiKV first, because its labels locate a machine best. */
 function membersOf({ nodes, stores, hardware: hardwareById }: Description): Member[] {
   const storeOf = new Map(stores.map((one) => [one.node.id, one]));
   const onDisk = groupBy(stores, ({ disk }) => disk);
@@ -148,7 +148,7 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
     const hardware = hardwareById.get(node.id);
     const labels = described?.store.labels ?? [];
     const exclusive = labels.filter(({ key }) => isExclusiveLabel(key));
-    // Disks of one model report sizes that differ a little.
+    // Round the size, because disks of one model report slightly different sizes.
     const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusive.length} ${JSON.stringify(hardware)}`;
     members.push({ node, component, hardware, diskBytes, labels, signature });
   }
@@ -157,7 +157,10 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
   );
 }
 
-/** Reads labels, with `ownValue` for a host label that names one machine and that no rule asks for. */
+/**
+ * Returns a function that reads labels. It gives `ownValue` for a host label that names one machine and that no rule
+ * uses.
+ */
 function labelReader(members: readonly Member[], levels: readonly string[], constrained: readonly string[]) {
   const unnamed = levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
   const hostKey = levels.find(isMachineLevel) ?? unnamed ?? '';
@@ -178,7 +181,10 @@ function labelReader(members: readonly Member[], levels: readonly string[], cons
   };
 }
 
-/** `count` of the machines of a group, from the one at `start` on, with only some of their processes. */
+/**
+ * Returns a subgroup of `count` machines from index `start`, optionally with only some processes. Empty if nothing
+ * remains.
+ */
 export function partOf(group: Group, start: number, count: number, processes = group.processes): Group[] {
   if (count <= 0 || processes.length === 0) return [];
   const kind =
@@ -188,7 +194,7 @@ export function partOf(group: Group, start: number, count: number, processes = g
   return [{ ...group, count, kind, processes, machines: group.machines.slice(start, start + count) }];
 }
 
-/** The groups with only these nodes. */
+/** Returns the groups reduced to these nodes. */
 export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
   if (nodes.length === 0) return [];
   const ids = new Set(nodes.map(({ id }) => id));
@@ -210,17 +216,17 @@ export function processesOf({ processes }: Group, component: Component): Process
   return processes.filter((one) => one.component === component);
 }
 
-/** Returns the disk space that a store draws on. */
+/** Returns the pool of disk space that a store uses. */
 export function diskPoolOf({ pools }: Group, { index }: Pick<Process, 'index'>): Pool | undefined {
   return pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
 }
 
-/** Returns the bytes of a store's disk, or of the usual one where that is not known. */
+/** Returns the size of a store's disk in bytes, or the usual size if it is unknown. */
 export function diskOf(group: Group, store: Process): number {
   return diskPoolOf(group, store)?.capacity ?? store.diskWeight;
 }
 
-/** Returns the bytes on a store's disk that are no store's data. */
+/** Returns the bytes on a store's disk that are not the data of any store. */
 export function foreignBytesOf(group: Group, store: Process): number {
   return diskPoolOf(group, store)?.foreign ?? 0;
 }
@@ -229,7 +235,7 @@ export function nodeCount(groups: readonly Group[], component: Component): numbe
   return sum(groups.map((group) => group.count * processesOf(group, component).length));
 }
 
-/** `zone=z1/rack=r2`. */
+/** Formats labels as a path, such as `zone=z1/rack=r2`. */
 export function pathOf(labels: Iterable<readonly [string, string]>): string {
   return [...labels].map(([key, value]) => `${key}=${value}`).join('/');
 }

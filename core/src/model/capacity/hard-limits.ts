@@ -1,17 +1,20 @@
-/** The resources whose lack makes requests wait or fail. */
+/** Lists the resources whose exhaustion makes requests wait or fail. */
 
 import type { Component, Resource } from '../results/resource';
 import type { Work } from '../sizing/work';
 
-/** The limits of all other resources are advice. */
+/** The resources with hard limits. The limits of all others are only advice. */
 export const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];
 
-/** Returns whether requests wait or fail once this resource of the component is used up. */
+/** Returns true if requests wait or fail once this resource of the component is used up. */
 export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'resource'>): boolean {
   return holdsUpQueries(component) && hardLimits.includes(resource);
 }
 
-/** PD's use is only an estimate. A TiCDC that is short of something falls behind, and no query waits for it. */
+/**
+ * Returns true if overloading the component delays queries. PD's use is only an estimate, and an overloaded TiCDC
+ * only falls behind.
+ */
 export function holdsUpQueries(component: Component): boolean {
   return component !== 'pd' && component !== 'ticdc';
 }

@@ -1,4 +1,4 @@
-/** What the formulas of hot data take from the plan and from the stores that serve reads. */
+/** Collects the inputs of the formulas for hot data, from the plan and from the stores that serve reads. */
 
 import { sum } from '../../base/collections/sum';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -12,7 +12,10 @@ import { placedFleetOf } from './assumed-domains';
 import { processesOf } from './fleet';
 import { spreadCopies, spreadLeaders } from './spread';
 
-/** Nothing without `workload.hotData`. What is not known is left out, and so are the figures that need it. */
+/**
+ * Returns the inputs, or none without `workload.hotData`. An unknown input is omitted, so the figures that need it
+ * are too.
+ */
 export function hotDataInputs(cluster: Description): [string, GivenValue][] {
   const { subject, sheet } = cluster.demand;
   const { hotData, replicaRead } = subject.plan?.workload ?? {};
@@ -41,13 +44,13 @@ function atMost({ low, mid, high }: Interval, most = Number.POSITIVE_INFINITY): 
   return { low: Math.min(low, most), mid: Math.min(mid, most), high: Math.min(high, most) };
 }
 
-/** Source: TiDB documentation, follower-read. */
+/** Returns how many copies of a Region serve reads. Source: TiDB documentation, follower-read. */
 function copiesRead(replicaRead: string | undefined, copies: number): number {
   if (replicaRead === 'follower') return Math.max(1, copies - 1);
   return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
 }
 
-/** The block cache of each TiKV that serves reads, in bytes. Placement rules can keep leaders off some stores. */
+/** Returns the block cache of each TiKV that serves reads, in bytes. Placement rules can keep leaders off some stores. */
 function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
   const { groups, rules } = placedFleetOf(cluster);
   const stores = groups.flatMap((group) => processesOf(group, 'tikv').map((process) => ({ group, process })));

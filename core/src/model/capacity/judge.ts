@@ -1,4 +1,7 @@
-/** Whether a fleet has enough of everything for a demand: with all nodes up, and after each failure of the plan. */
+/**
+ * The capacity judge: checks whether a fleet has enough of every resource for a demand, with all nodes up and after
+ * each failure that the plan must survive.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
@@ -20,29 +23,32 @@ import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from
 
 /** A resource beyond its limit. */
 export interface Shortfall extends Usage {
-  /** The failure that causes it, as in `SingleFailure`. Undefined where it is there with all nodes up. */
+  /** The failure that causes the shortfall, as in `SingleFailure`. Undefined if it occurs with all nodes up. */
   readonly failure: string | undefined;
 }
 
-/** Too few nodes to survive a failure, whatever the load is. */
+/** A component with too few nodes to survive a failure, whatever the load is. */
 export interface TooFew {
   readonly component: Component;
-  /** The failure that takes all of them, where that is the reason. */
+  /** The failure that takes all nodes of the component, if that is the reason. */
   readonly failure?: string;
 }
 
 export interface Capacity {
-  /** With all nodes up. */
+  /** The usages with all nodes up. */
   readonly usages: readonly Usage[];
-  /** The furthest beyond its limit first. */
+  /** The shortfalls, sorted by how far they exceed their limits, worst first. */
   readonly shortfalls: readonly Shortfall[];
   readonly tooFew: readonly TooFew[];
 }
 
-/** Where the data is with all nodes up. */
+/** Returns the placement of the data with all nodes up. */
 export const allUp = remembered((fleet: Fleet) => situationOf(fleet.rules, coarsened(fleet).groups, false));
 
-/** Where the data is after each kind of failure, once PD has rebuilt what it can. A search seldom asks for all. */
+/**
+ * Returns the placement after each kind of failure, once PD has rebuilt what it can. Each is lazy, because a search
+ * seldom needs all.
+ */
 export const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsened(fleet)).map(({ domain, survivors }) => ({
     domain,
@@ -55,12 +61,12 @@ function judgedFailures(fleet: Fleet, { subject }: Demand) {
   return hasWorkload(subject) ? afterFailures(fleet) : [];
 }
 
-/** The use of each resource with all nodes up. */
+/** Returns the use of each resource with all nodes up. */
 export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): Usage[] {
   return usagesOf(allUp(fleet), loadsOf(works, fleet.groups, outlook));
 }
 
-/** Judges a fleet in some month. The placement is kept with the fleet, so that other months cost little. */
+/** Judges a fleet in one month. The placement is cached for each fleet, so other months are cheap. */
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
   return {
     usages: usagesOf(allUp(fleet), loadsOf(demand.works, coarsened(fleet).groups, outlook)),
@@ -74,14 +80,14 @@ export function beyondLimits(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   return judgedUsages(fleet, demand, outlook, usagesBeyond).sort((a, b) => b.use / b.limit - a.use / a.limit);
 }
 
-/** Whether `judgeCapacity` finds a lack that more nodes of these components would mend. It stops at the first. */
+/** Returns true if `judgeCapacity` would find a shortage that more nodes of these components fix. Stops at the first. */
 export function lacksNodes(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
   components: readonly Component[],
 ): boolean {
-  // Counting costs nothing, so it comes first.
+  // Counting nodes is cheap, so it comes first.
   const tooFew = tooFewOf(fleet, demand);
   return (
     tooFew.some(({ component }) => components.includes(component)) ||
@@ -89,7 +95,7 @@ export function lacksNodes(
   );
 }
 
-/** Returns the same for the load alone, without the least numbers of nodes. */
+/** Returns true if the load needs more nodes of these components. Unlike `lacksNodes`, ignores the minimum counts. */
 export function lacksRoom(
   fleet: Fleet,
   demand: Demand,
@@ -104,7 +110,7 @@ export function lacksRoom(
   );
 }
 
-/** Returns whether `beyondLimits` has a shortfall that `matters`. It stops at the first. */
+/** Returns true if `beyondLimits` has a shortfall for which `matters` is true. Stops at the first. */
 export function exceeds(
   fleet: Fleet,
   demand: Demand,
@@ -114,14 +120,17 @@ export function exceeds(
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const isShort = (situation: Situation, own: readonly Load[]) => usagesBeyond(situation, own).some(matters);
   const lasting = duringFailures(loads);
-  // The widest failure rejects most fleets.
+  // Try the failures first, because the widest failure rejects most fleets.
   return (
     judgedFailures(fleet, demand).some(({ situation }) => isShort(situation(), lasting)) ||
     isShort(allUp(fleet), loads)
   );
 }
 
-/** Returns what `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */
+/**
+ * Returns all usages that `judgeCapacity` compares with the limits, including those below them. Those with all nodes
+ * up come first.
+ */
 export function judgedUsages(
   fleet: Fleet,
   demand: Demand,
@@ -138,7 +147,10 @@ export function judgedUsages(
   ];
 }
 
-/** The same with the disks as full as PD makes them in a repair. A count of nodes relies on all room, which PD uses only last. */
+/**
+ * Returns `judgedUsages`, plus the disk use that PD's real placement gives after a repair. Node counts rely on all
+ * free space, which PD uses only as a last resort.
+ */
 export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
   const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) =>
     placedDisks(fleet, survivors, situation(), demand, outlook).map((usage) => ({
@@ -149,12 +161,12 @@ export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];
 }
 
-/** Returns the use of the disks where PD puts the copies with all nodes up. */
+/** Returns the disk use that PD's placement gives with all nodes up. */
 export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook): Usage[] {
   return placedDisks(fleet, coarsened(fleet).groups, allUp(fleet), demand, outlook);
 }
 
-/** `situation` is that of the `serving` groups. */
+/** Returns the disk use that PD's placement gives on the `serving` groups. `situation` must describe the same groups. */
 function placedDisks(
   fleet: Fleet,
   serving: readonly Group[],
@@ -184,13 +196,16 @@ function placedDisks(
   return usagesOf(placed, disks);
 }
 
-/** A snapshot is restored into a cluster that has all of its nodes. */
+/**
+ * Returns the loads that apply during a failure. A restore is left out, because it runs on a cluster with all of its
+ * nodes.
+ */
 function duringFailures(loads: readonly Load[]): readonly Load[] {
   const isRestore = ({ work }: Load) => work.resource === 'restore';
   return loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
 }
 
-/** Whether more nodes of the component would remove the shortfall. */
+/** Returns true if the usage exceeds its limit and more nodes of the component would lower it. */
 export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);
 }

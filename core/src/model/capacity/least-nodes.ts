@@ -1,4 +1,4 @@
-/** The fewest nodes that make a cluster. */
+/** Computes the minimum number of nodes of each component. */
 
 import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
@@ -9,8 +9,8 @@ import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subje
 import { hasTiflashQueries } from '../sizing/tiflash/queries';
 
 /**
- * The components whose nodes are counted, each with the number that it needs whatever the load is. Where the data is
- * not known, no store can be called spare. PD and monitoring are not among them: no load changes their count.
+ * Returns the components whose nodes are counted, each with its minimum under any load. If the amount of data is
+ * unknown, all present stores are kept. PD and monitoring are omitted, because no load changes their count.
  */
 export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, number> => {
   const { cluster, plan, shapes, workload, replicas } = subject;
@@ -40,7 +40,10 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   return least;
 });
 
-/** With close reads, the last TiDB of a zone is not spare: the stores of the other zones would get its reads. */
+/**
+ * Returns the TiDB servers that close reads need, one in each zone. Otherwise the stores of the other zones would
+ * serve a zone's reads.
+ */
 function closeReaders({ plan, shapes, wanted: { domains } }: Subject): number {
   const isClose = plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
   const isZoned = domains.level !== undefined && !isWithinZone(domains.level);

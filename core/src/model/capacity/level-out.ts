@@ -1,10 +1,10 @@
-/** Dividing an amount so that the fullest taker is as empty as it can be. */
+/** Divides an amount among takers so that the fullest taker is as empty as possible. */
 
-/** `count` takers that are alike. The other fields are of one of them. */
+/** A group of `count` equal takers. The other fields describe one of them. */
 export interface Taker {
   readonly count: number;
   readonly weight: number;
-  /** What it holds already. */
+  /** The amount that the taker already holds. */
   readonly held: number;
   readonly least: number;
   readonly most: number;
@@ -17,8 +17,8 @@ interface Part {
 }
 
 /**
- * What one of each kind gets, so that `(held + its part) / weight` is equal for all that are not at a bound.
- * Source: the variable-fixing method of Bitran and Hax, 1981.
+ * Returns the part for one taker of each group, so that `(held + part) / weight` is equal for all that are not at a
+ * bound. Source: the variable-fixing method of Bitran and Hax, 1981.
  */
 export function levelOut(takers: readonly Taker[], amount: number): number[] {
   const parts: Part[] = [];
@@ -40,7 +40,7 @@ export function levelOut(takers: readonly Taker[], amount: number): number[] {
       excess += taker.count * (part.wanted - part.given);
     }
     if (!(Math.abs(excess) > 1e-14)) break;
-    // The level now moves in one direction, so those at the bound on that side stay there.
+    // From now on the level moves in one direction, so takers at the bound on that side are fixed.
     const isFixed = ({ wanted, given }: Part) => (excess > 0 ? wanted > given : wanted < given);
     for (const part of free) if (isFixed(part)) left -= part.taker.count * part.given;
     free = free.filter((part) => !isFixed(part));

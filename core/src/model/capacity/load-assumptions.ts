@@ -1,4 +1,4 @@
-/** What an answer on overload assumes, and what it leaves out. */
+/** Lists what an answer on overload assumes, and what it does not check. */
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -38,7 +38,7 @@ export function loadAssumptions(cluster: Description): Message[] {
   ];
 }
 
-/** The components whose CPU use is not known. */
+/** Returns the components whose CPU use is unknown. */
 export function cpuUnchecked(cluster: Description): SizedRole[] {
   const isThere = {
     tidb: !cluster.demand.subject.isTikvAlone,
@@ -48,7 +48,7 @@ export function cpuUnchecked(cluster: Description): SizedRole[] {
   return roles.filter((role) => isThere[role] && !knowsCpu(cluster, role));
 }
 
-/** Names those components. */
+/** Returns a message that names the components whose CPU use is unknown, if there are any. */
 export function uncheckedLoad(cluster: Description): Message[] {
   const open = cpuUnchecked(cluster);
   const keys = open

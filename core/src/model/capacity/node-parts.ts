@@ -1,4 +1,4 @@
-/** What the judge gives each node: its part of a work, and the copies that it needs room for. */
+/** Computes what the capacity judge assigns to each node: its part of a work, and the copies that it needs room for. */
 
 import { remembered } from '../../base/collections/remembered';
 import type { Demand } from '../sizing/demand';
@@ -9,7 +9,7 @@ import type { Fleet } from './fleet';
 import { afterFailures, allUp } from './judge';
 import { loadsOf, partsOf } from './usage';
 
-/** Shares of the work's amount in that month, by the id of the node. Each PD member has all of it. */
+/** Returns each node's fraction of the work's amount in `month`, by node id. Each PD member has the whole amount. */
 export function nodeParts(
   fleet: Fleet,
   demand: Demand,
@@ -26,7 +26,7 @@ export function nodeParts(
   return forAllNodes(fleet, parts);
 }
 
-/** Completes what was found for a coarsened fleet, whose groups list only the first machines of those that they merge. */
+/** Extends the values to all nodes, because the groups of a coarsened fleet list only the first of the merged machines. */
 function forAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): ReadonlyMap<string, Value> {
   for (const { machines } of groups)
     for (const nodes of machines)
@@ -37,18 +37,19 @@ function forAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): Readon
   return byId;
 }
 
-/** In copies of all data. */
+/** The room that a store needs. A value of 1 is one copy of all data. */
 export interface Room {
-  /** With all nodes up. */
+  /** The amount that the store holds with all nodes up. */
   readonly held: number;
-  /** What the worst of the plan's failures adds. */
+  /** The amount that the worst of the plan's failures adds. */
   readonly repair: number;
 }
 
-/** By the id of the node. */
+/** Returns the room that each store needs, by node id. */
 export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
   const { groups } = coarsened(fleet);
-  // The judge tries one failure of each kind, so its result holds for all stores of a kind. The survivors keep the place of their group.
+  // The judge tries one failure of each kind, so its result applies to all stores of a kind. Survivors keep their
+  // group's `place` object.
   const kindOf = kindsInDomain(groups);
   const kinds = new Map(groups.map((group) => [group.place, kindOf(group)]));
   const most = new Map<string, number>();

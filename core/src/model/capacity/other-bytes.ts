@@ -1,4 +1,4 @@
-/** Puts the bytes that are no store's data into the fleet. */
+/** Adds the disk contents that are not the data of any store to the fleet. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -9,10 +9,10 @@ import { type StoreDisk, storeDisks } from '../description/store-disks';
 import type { Fleet, Group } from './fleet';
 import { fleetOf } from './fleet';
 
-/** A disk that other files fill keeps this share of its weight, so that the copies always have a place. */
+/** The fraction of its weight that a disk keeps if other files fill it, so that the copies always have a place. */
 const leastWeight = 1e-3;
 
-/** Measured disks count as alike if their other bytes differ by less than this share. That keeps the groups few. */
+/** The step to which the other bytes of measured disks are rounded, as a fraction of the disk. This keeps the groups few. */
 export const measuredStep = 0.01;
 
 type OtherBytes = Pick<StoreDisk, 'otherBytes' | 'growingBytes'>;
@@ -44,7 +44,7 @@ export const fleetWithOtherBytes = remembered((cluster: Description): Fleet => {
   return { ...fleet, groups };
 });
 
-/** PD goes by the free space, so a store's weight falls by the share of its usable space that other files take. */
+/** Returns the group with other bytes on its disks. PD balances by free space, so these bytes lower a store's weight. */
 function beside(group: Group, byIndex: readonly OtherBytes[], usable: number): Group {
   const processes = group.processes.map((one) => {
     const left = one.diskWeight - (byIndex[one.index]?.otherBytes ?? 0) / usable;

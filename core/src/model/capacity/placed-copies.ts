@@ -1,4 +1,7 @@
-/** Where PD puts the copies while every disk still has room. The counts of `size` use the more generous `Share.room`. */
+/**
+ * Models where PD puts the copies while every disk still has room. The counts of `size` use the more generous
+ * `Share.room`.
+ */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import { balancedBytes } from './balance';
@@ -7,27 +10,27 @@ import type { Group } from './fleet';
 import { storesIn, totalOf } from './shares';
 import { type Stores, spreadCopies } from './spread';
 
-/** The same store on each machine of a group, with what one of them holds, in copies of all data. */
+/** The same store on each machine of a group. `held` is what one of them holds, with 1 for one copy of all data. */
 export interface Placed extends Stores {
   readonly held: number;
 }
 
-/** What PD's score depends on, besides the disks. */
+/** The inputs of PD's score, other than the disks. */
 export interface Filling {
-  /** One copy of all data on TiKV. */
+  /** The size of one copy of all data on TiKV. */
   readonly copyBytes: number;
   readonly lowSpaceRatio: number;
 }
 
-/** The division in proportion to the disks is the same for any amount of data, so it is kept. */
+/** Caches the division in proportion to the disks, which is the same for any amount of data. */
 const byDisk = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
   placed(storesIn(groups), rules, false),
 );
 
 /**
- * Returns the copies of each store. PD keeps the copies of a Region as far apart as it can, so those of a lost store stay
- * in its zone. Where no other machine is left, PD puts two copies on one.
- * Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd.
+ * Returns the copies of each store. PD keeps the copies of a Region as far apart as it can, so a lost store's copies
+ * stay in its zone. If no other machine is left, PD puts two copies on one. Source: tikv/pd
+ * pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd.
  */
 export function placedCopies(
   groups: readonly Group[],

@@ -1,4 +1,4 @@
-/** What the processes of one machine draw on, and which of it they share. */
+/** Builds the pools of a machine: the resources that its processes use, and which of them they share. */
 
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
@@ -10,15 +10,15 @@ import type { Resource } from '../results/resource';
 /** One resource that some processes of a machine share, in the unit of its `Work`. */
 export interface Pool {
   readonly resource: Resource;
-  /** Undefined where no file gives it. */
+  /** The size of the pool. Undefined if no file gives it. */
   readonly capacity: number | undefined;
-  /** The processes, by their index on the machine. */
+  /** The processes that use the pool, by their index on the machine. */
   readonly users: readonly number[];
-  /** Taken whatever runs there: the memory of the system. */
+  /** The amount that is used on any machine, such as the memory of the operating system. */
   readonly reserved: number;
-  /** Of memory: what each process of the machine takes without any load, by its index. */
+  /** For memory: what each process of the machine uses without any load, by process index. */
   readonly idle?: readonly number[];
-  /** Taken by other clusters, and by components that are not counted on this resource. A new machine has none of it. */
+  /** The amount used by other clusters, and by components that are not counted for this resource. 0 on a new machine. */
   readonly foreign: number;
   /** The part of `foreign` that grows with the queries. */
   readonly growing?: number;
@@ -31,7 +31,7 @@ export interface Equipped {
   readonly diskBytes: number | undefined;
 }
 
-/** The pools of the machine that runs these nodes. */
+/** Returns the pools of the machine that runs these nodes. */
 export function poolsOf(nodes: readonly Equipped[], observed: Observed): Pool[] {
   const pools = new Map<string, Pool>();
   const use = (index: number, resource: Resource, capacity?: number, key = `${index}`, foreign = 0) => {
@@ -63,8 +63,9 @@ export function poolsOf(nodes: readonly Equipped[], observed: Observed): Pool[] 
 }
 
 /**
- * Whose CPU use must not be added to that of its neighbours. Measured shares that add up to more than the machine are
- * of the machine, and not of a process. And PD's use is an estimate, which must not change what was measured.
+ * Returns a test for the roles whose CPU use must not be added to that of the other processes on the machine. If the
+ * measured shares add up to more than 1, each must describe the whole machine. Also, PD's use is an estimate, which
+ * must not change a measurement.
  */
 function measuredApart(nodes: readonly Equipped[], observed: Observed): (role: Role) => boolean {
   const total = sum(
@@ -75,7 +76,7 @@ function measuredApart(nodes: readonly Equipped[], observed: Observed): (role: R
   return (role) => total > 1 || (role === 'pd' && total > 0);
 }
 
-/** The budget of the machine or of each Pod, and the cap of each process that has one of its own. */
+/** Returns the memory pools: one for the machine or for each Pod, and one for each process with its own limit. */
 function memoryPools(nodes: readonly Equipped[]): Pool[] {
   const idle = nodes.map(({ hardware }) => hardware?.memory?.idleBytes ?? 0);
   const pool = (capacity: number | undefined, users: readonly number[], reserved = 0, foreign = 0): Pool => ({

@@ -1,4 +1,4 @@
-/** Whether the disks have room for the copies of lost stores. This is the only place that decides it by formulas. */
+/** Decides whether the disks have room for the copies of lost stores. No other file decides this by formulas. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -20,22 +20,27 @@ type StoreComponent = 'tikv' | 'tiflash';
 
 export interface RepairRoom {
   /**
-   * `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on. `tight`: the formulas are too close
-   * to call. `fills`: a disk reaches the ratio, and the other copies go elsewhere. `short`: some copies find no disk.
+   * `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on.
+   * `tight`: the result is within the error of the formulas.
+   * `fills`: a disk reaches the ratio, and the other copies are placed elsewhere.
+   * `short`: some copies fit on no disk.
    */
   readonly state: 'ample' | 'tight' | 'fills' | 'short';
-  /** The share of all remaining disks together that is used once PD has rebuilt what fits. */
+  /** The used fraction of all remaining disks together, once PD has rebuilt the copies that fit. */
   readonly meanFill: number;
-  /** The same before the repair. */
+  /** The used fraction of the remaining disks before the repair. */
   readonly meanFillBefore: number;
-  /** Whether the outlook has as much data as today, which is all that PD's checkers can be asked about. */
+  /** True if the outlook has as much data as today. PD's checkers can only be run on today's data. */
   readonly hasDataOfToday: boolean;
 }
 
-/** PD stops a little before the ratio, because it counts the copies that are on their way. */
+/** The fraction of a disk by which PD stops short of the ratio, because it counts the copies in transit. */
 const stopMargin = 0.01;
 
-/** The formulas and PD's checkers differ by less than this share of a disk, and by less where all stores are equal and equally full. */
+/**
+ * The largest difference between the formulas and PD's checkers, as a fraction of a disk. `even` is for equal,
+ * equally full stores.
+ */
 const formulaError = { usual: 0.05, even: 0.02 };
 
 /** A store counts as a target of the repair if it gains more than this share of its copies. */
@@ -44,8 +49,8 @@ const leastGain = 1e-3;
 const today: Outlook = { month: 0, end: 'mid' };
 
 /**
- * Returns the room for the copies of the `lost` nodes and of those that are out of service already. Undefined where the
- * amount of data or the size of a disk is unknown.
+ * Returns the room for the copies of the `lost` nodes and of the nodes that are already out of service. Returns
+ * undefined if the amount of data or the size of a disk is unknown.
  */
 export function roomAfter(
   cluster: Description,
@@ -150,7 +155,10 @@ function copyBytesOf({ data }: Description, component: StoreComponent): number {
   return data.regions * (component === 'tikv' ? data.copyBytes : (data.tiflashCopyBytes ?? 0));
 }
 
-/** Returns how much larger a copy is in `outlook`. Its `bytesToday` include the stores' Raft logs, which do not grow. */
+/**
+ * Returns the bytes by which a copy has grown in `outlook`. `bytesToday` includes the stores' Raft logs, which do not
+ * grow.
+ */
 function addedBytesOf(
   { works, subject }: Demand,
   component: StoreComponent,

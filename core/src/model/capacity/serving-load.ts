@@ -1,4 +1,4 @@
-/** Today's load on the nodes that a given failure or operation leaves. */
+/** Computes today's load on the nodes that remain after a failure or during an operation. */
 
 import { remembered } from '../../base/collections/remembered';
 import { isCompanion } from '../../base/facts/hardware';
@@ -20,7 +20,7 @@ import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
 
-/** The bytes are those of the description, which a scenario may have changed. */
+/** Returns today's loads. The bytes come from the description, because a scenario may have changed them. */
 const loadsToday = remembered((cluster: Description): Load[] => {
   const { demand, data, classes, view } = cluster;
   const disks = (['tikv', 'tiflash'] as const)
@@ -51,9 +51,9 @@ const loadsToday = remembered((cluster: Description): Load[] => {
 });
 
 /**
- * The use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies; those of all others
- * are rebuilt. An estimated load on guessed hardware is left out: it is no ground for a verdict. So are
- * the companions: the callers do not track which of those fail.
+ * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies, and the
+ * copies of all other nodes are rebuilt. Omits estimated load on guessed hardware, which cannot support a verdict.
+ * Also omits the companions, because the callers do not track their failures.
  */
 export function servingLoad(
   cluster: Description,
@@ -73,7 +73,7 @@ export function servingLoad(
   );
 }
 
-/** The same with all nodes up. */
+/** Returns `servingLoad` with all nodes up. */
 export const usualLoad = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
 
 /** The load after a loss. */
@@ -107,21 +107,24 @@ export function loadAfter(
   };
 }
 
-/** Disks that cannot hold the planned data even with all nodes up. What PD has counted is on the disks, so it fits. */
+/**
+ * Returns the disks that cannot hold the planned data even with all nodes up. Empty with a dump, because measured
+ * data evidently fits.
+ */
 export function overfullDisks(cluster: Description): Usage[] {
   return cluster.dumps.includes('store')
     ? []
     : usualLoad(cluster).filter(({ resource, use }) => resource === 'disk-space' && use > 1);
 }
 
-/** The use of the whole component, and that of its busiest part if that is higher. */
+/** Returns the use of the whole component, and also that of its busiest part if the nodes differ. */
 export function byScope({ component, resource, scope, use, mean }: Usage): Overload[] {
   const role = roleOf(component);
   const busiest = { scope, resource, at: use };
   return scope === role ? [busiest] : [{ scope: role, resource, at: mean }, busiest];
 }
 
-/** Whether no file gives some cores, and usual machines would be overloaded after a failure. */
+/** Returns true if the cores of a component are unknown, and usual machines would be overloaded after a failure. */
 export function mayBeOverloaded(cluster: Description): boolean {
   const { demand } = cluster;
   const isGuessed = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>

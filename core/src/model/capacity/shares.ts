@@ -1,22 +1,25 @@
-/** The part of its component's work that each process gets. It does not depend on how much work there is. */
+/** Computes each process's share of its component's work. The shares do not depend on the amount of work. */
 
 import type { Component } from '../results/size-result';
 import type { CopyRule } from './copy-rules';
 import type { Group, Process } from './fleet';
 import { type Holding, type Stores, spreadCopies, spreadLeaders } from './spread';
 
-/** Of one process. Copies are counted in copies of all data. */
+/** The share of one process. An amount of 1 is one copy of all data. */
 export interface Share {
   readonly component: Component;
-  /** On its machine, and among all processes of the situation. */
+  /** `index` is the position on its machine, and `serial` the position among all processes of the situation. */
   readonly index: number;
   readonly serial: number;
-  /** Copies while the disks are empty, and when they are full. They differ only if the disks do. */
+  /**
+   * The copies that the process holds while the disks are empty, and when they are full. These differ only for
+   * unequal disks.
+   */
   readonly whenEmpty: number;
   readonly whenFull: number;
-  /** The fewest copies that it needs room for. */
+  /** The fewest copies that the process needs room for. */
   readonly room: number;
-  /** Of a TiKV, its share of the leaders. */
+  /** For a TiKV, its fraction of all leaders. */
   readonly leaders: number;
 }
 
@@ -24,8 +27,8 @@ export interface Share {
 export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
 
 /**
- * Places the data on `serving`. `isRepair` means that other machines have failed, and PD may use all room. Machines that
- * are `away` keep their copies, and lead none.
+ * Places the data on `serving`. `isRepair` means that other machines have failed, and PD may use all room. Machines
+ * that are `away` keep their copies, but have no leaders.
  */
 export function situationOf(
   rules: readonly CopyRule[],

@@ -1,4 +1,4 @@
-/** How much of the data each store holds and leads once PD has balanced. Amounts are in copies of all data. */
+/** Computes how much data each store holds and leads once PD has balanced. An amount of 1 is one copy of all data. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -16,9 +16,9 @@ export interface Stores {
 export type Holding = Map<CopyRule, number>;
 
 export interface SpreadOptions {
-  /** PD gives empty stores equal amounts, and full ones amounts in proportion to their disks. */
+  /** True to divide in proportion to the disks, as PD does for full stores. False for equal amounts, as for empty stores. */
   readonly byDisk: boolean;
-  /** Short of room, PD gives up all isolation but that of `isolation-level`. */
+  /** True if space is short, so that PD gives up all isolation except `isolation-level`. */
   readonly isCrowded: boolean;
 }
 
@@ -28,10 +28,10 @@ interface Leaf extends Stores {
   held: number;
 }
 
-/** `count` places that are alike, or stores. The other fields are of one of them. */
+/** A node of the location tree: `count` equal places or stores. The other fields describe one of them. */
 interface Branch {
   readonly count: number;
-  /** The copies of one Region that it can take. */
+  /** The most copies of one Region that the branch can hold. */
   readonly slots: number;
   readonly weight: number;
   readonly held: number;
@@ -39,10 +39,10 @@ interface Branch {
   readonly leaf: Leaf | undefined;
 }
 
-/** Rules that share stores are placed again, each on top of all others. */
+/** The number of passes if rules share stores. Each pass places every rule again, given the copies of the others. */
 const sweeps = 3;
 
-/** The copies on each of these stores. Copies for which a rule has no place are left out. */
+/** Returns the copies on each of these stores. Copies for which a rule has no place are left out. */
 export function spreadCopies(
   stores: readonly Stores[],
   rules: readonly CopyRule[],
@@ -84,7 +84,7 @@ function branch(count: number, children: readonly Branch[], takesOne: boolean): 
   return { count, children, slots: takesOne ? 1 : slots, weight, held, leaf: undefined };
 }
 
-/** The tree of the rule's location labels from `depth` down. */
+/** Builds the tree of the rule's location labels from `depth` down. */
 function branchesOf(
   leaves: readonly Leaf[],
   rule: CopyRule,
@@ -120,7 +120,7 @@ function storeOf(leaf: Leaf, count: number): Branch {
   return { count, children: [], slots: 1, weight: leaf.weight, held: leaf.held, leaf };
 }
 
-/** Divides the `copies` that a Region has in a place, on average, among its children. */
+/** Divides the mean number of `copies` that a Region has in a branch among the branch's children, recursively. */
 function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrowded: boolean): void {
   if (leaf !== undefined) {
     leaf.holding.set(rule, copies * rule.share);
@@ -153,8 +153,8 @@ function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrow
 }
 
 /**
- * A large rack may have a copy of every Region and still be emptier than its zone. More copies in the zone then fill only
- * the other racks, so only their weight counts.
+ * Removes the saturated children from a taker. A large rack may hold a copy of every Region and still be emptier than
+ * its zone. More copies in the zone then fill only the other racks, so only their weight counts.
  */
 function withoutSaturated(
   taker: Taker,
@@ -175,8 +175,8 @@ function withoutSaturated(
 }
 
 /**
- * The most copies of a Region in one child. PD's isolation score is highest when they differ by at most one.
- * Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
+ * Returns the most copies of a Region in one child. PD's isolation score is highest when the children differ by at
+ * most one. Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
  */
 export function deepest(children: readonly Pick<Branch, 'count' | 'slots'>[], copies: number): number {
   let depth = 0;
@@ -188,7 +188,7 @@ export function deepest(children: readonly Pick<Branch, 'count' | 'slots'>[], co
   return depth;
 }
 
-/** The share of all leaders on each store. PD balances them by count, among the copies that may lead. */
+/** Returns each store's fraction of all leaders. PD balances leaders by count, among the copies that may lead. */
 export function spreadLeaders(
   stores: readonly Stores[],
   holdings: readonly Holding[],

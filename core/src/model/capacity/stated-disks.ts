@@ -1,4 +1,4 @@
-/** Keeps a guessed disk out of every count and date. */
+/** Prevents a guessed disk size from affecting any count or date. */
 
 import { remembered } from '../../base/collections/remembered';
 import type { Component } from '../results/size-result';
@@ -8,7 +8,10 @@ import { diskWorkOf } from '../sizing/demand';
 import { diskParts } from '../sizing/disk-parts';
 import type { Subject } from '../sizing/subject';
 
-/** The components with a store whose disk no file gives. Nodes that are still to be bought get the disk that the order names. */
+/**
+ * Returns the components that have a store whose disk no file gives. Nodes that are still to be bought have the disk
+ * that the order names.
+ */
 export const withUnknownDisks = remembered(({ cluster, plan }: Subject): readonly Component[] => {
   const diskOf = diskParts(cluster);
   const isFormula = plan?.formulas.some(({ name }) => name === 'store_disk');
@@ -17,7 +20,7 @@ export const withUnknownDisks = remembered(({ cluster, plan }: Subject): readonl
   );
 });
 
-/** The demand in which a disk of unknown size has no limit. */
+/** Returns the demand with no limit for disks of unknown size. */
 export const onStatedDisks = remembered((demand: Demand): Demand => {
   const unknown = withUnknownDisks(demand.subject);
   if (unknown.length === 0) return demand;
@@ -27,7 +30,7 @@ export const onStatedDisks = remembered((demand: Demand): Demand => {
   return { ...demand, works };
 });
 
-/** Whether the component holds data on disks of unknown size. None of its stores can then be called spare. */
+/** Returns true if the component holds data on disks of unknown size. None of its stores may then be called spare. */
 export function fillsUnknownDisks(demand: Demand, component: Component): boolean {
   return withUnknownDisks(demand.subject).includes(component) && diskWorkOf(demand, component) !== undefined;
 }

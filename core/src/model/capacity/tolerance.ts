@@ -1,4 +1,4 @@
-/** The failures that a cluster must have room for. */
+/** Derives the failures that a cluster must have capacity for. */
 
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
@@ -8,17 +8,20 @@ import { whereabouts } from '../description/failures/whereabouts';
 import { levelWord } from '../results/names';
 
 export interface Tolerance {
-  /** The smallest thing that may fail. Who survives a zone also survives a machine in it. */
+  /** The smallest thing that may fail. Surviving a zone includes surviving a machine in it. */
   readonly unit: 'nothing' | 'process' | 'machine';
-  /** The labels that name a domain which may fail as a whole, coarse to fine, in lower case. Empty where none may. */
+  /**
+   * The label keys that identify a domain that may fail as a whole, coarse to fine, in lower case. Empty if no domain
+   * may fail.
+   */
   readonly keys: readonly string[];
-  /** The level of `objectives.survive`, if the cluster does not have two such domains. */
+  /** The level of `objectives.survive`. Set only if the cluster has fewer than two domains on that level. */
   readonly missingLevel?: string;
-  /** Where the application runs. A failure there is of another kind than the same failure elsewhere. */
+  /** The location of the application. A failure there counts as a different kind from the same failure elsewhere. */
   readonly application?: ReadonlyMap<string, string>;
 }
 
-/** By `objectives.survive`. Without it, one process may fail. */
+/** Returns the tolerance that `objectives.survive` asks for. By default, one process may fail. */
 export function toleranceOf(cluster: Description): Tolerance {
   const application = cluster.demand.subject.application?.place;
   return { ...wantedTolerance(cluster), ...(application && { application }) };
@@ -41,7 +44,10 @@ function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description):
     : { unit: 'machine', keys: [], missingLevel: wanted };
 }
 
-/** By the labels that both have: a machine that is still to be bought may have only a region. */
+/**
+ * Returns true if `place` matches `wanted` in the labels that both have. A machine that is still to be bought may
+ * have only a region.
+ */
 export function isAt(place: ReadonlyMap<string, string>, wanted: ReadonlyMap<string, string>): boolean {
   const shared = [...wanted].filter(([key]) => place.has(key));
   return (
@@ -49,7 +55,7 @@ export function isAt(place: ReadonlyMap<string, string>, wanted: ReadonlyMap<str
   );
 }
 
-/** `zone=z1`, in lower case as PD compares it. Undefined where one of the labels is not known. */
+/** Returns a path such as `zone=z1`, in lower case as PD compares it, or undefined if one of the labels is unknown. */
 export function domainPath(place: ReadonlyMap<string, string>, keys: readonly string[]): string | undefined {
   if (keys.length === 0 || !keys.every((key) => place.has(key))) return undefined;
   return keys.map((key) => `${key}=${place.get(key)?.toLowerCase()}`).join('/');

@@ -1,6 +1,6 @@
 /**
- * How much of each resource the busiest node uses. Memory is among them only to count nodes, in fleets that do not exist yet
- * and after failures. The memory budgets judge the machines that are there.
+ * Computes how much of each resource the busiest node uses. Memory is included only to count nodes, for fleets that
+ * do not exist yet and after failures. The memory budgets judge the existing machines.
  */
 
 import { append, cached, groupBy } from '../../base/collections/maps';
@@ -19,29 +19,32 @@ import { isAt } from './tolerance';
 export interface Usage {
   readonly component: Component;
   readonly resource: Resource;
-  /** Of the busiest node, with all that shares its machine. */
+  /** The use on the busiest node, including everything that shares its machine. */
   readonly use: number;
-  /** Of all nodes together, by the component's own work. */
+  /** The mean use over all nodes, counting only the component's own work. */
   readonly mean: number;
   readonly limit: number;
-  /** The busiest node, machine or domain. The component's role where all nodes are alike. */
+  /** The busiest node, machine or domain, or the component's role if all nodes are equally busy. */
   readonly scope: string;
-  /** The capacity of the busiest node is a guess. */
+  /** True if the capacity of the busiest node is a guess. */
   readonly isAssumed: boolean;
-  /** The highest use that more nodes can lower. A machine that is full without any of the work needs other settings. */
+  /** The highest use that more nodes can lower. A machine that is full without any load needs other settings instead. */
   readonly scalable: number;
-  /** The use is that while queries with a deadline run, and not the mean. */
+  /** True if `use` is the use while queries with a deadline run, instead of the mean. */
   readonly isDeadline?: boolean;
 }
 
-/** A pool with the processes that draw on it. */
+/** A pool with the processes that use it. */
 interface Row {
   readonly group: Group;
   readonly pool: Pool;
   readonly users: readonly Share[];
 }
 
-/** The futures all ask for the same few situations. A search tries thousands, whose rows would fill the memory. */
+/**
+ * A small cache of rows. The futures reuse a few situations, but a search tries thousands, whose rows would fill the
+ * memory.
+ */
 const recentRows = new Map<Situation, ReadonlyMap<Resource, readonly Row[]>>();
 const recentMost = 32;
 
@@ -62,7 +65,7 @@ function rowsByResource(situation: Situation): Map<Resource, Row[]> {
   return rows;
 }
 
-/** `filter`, without a copy where all pass. Most machines run one process. */
+/** Filters the shares, without copying the array if all pass. Most machines run one process. */
 function those(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
   return shares.every(passes) ? shares : shares.filter(passes);
 }
@@ -72,11 +75,11 @@ export interface Load {
   readonly work: Work;
   readonly amount: number;
   readonly perNode: number;
-  /** Of the `growing` part of a pool, as a factor. */
+  /** The factor on the `growing` part of a pool. */
   readonly growth?: number | undefined;
 }
 
-/** The amounts of the works in a cluster of these machines. */
+/** Returns the amount of each work in a cluster of these machines. */
 export function loadsOf(works: readonly Work[], groups: readonly Group[], outlook: Outlook): Load[] {
   const stores = nodeCount(groups, 'tikv');
   return works.map((work) => ({
@@ -87,12 +90,15 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
   }));
 }
 
-/** One usage for each load whose nodes serve and have a known capacity. */
+/** Returns one usage for each load whose nodes serve and have a known capacity. */
 export function usagesOf(situation: Situation, loads: readonly Load[]): Usage[] {
   return peaksOf(situation, loads).map(usageOf);
 }
 
-/** Those of them that are beyond their limits. A search asks for thousands, and few are. */
+/**
+ * Returns only the usages beyond their limits. This is cheaper than filtering `usagesOf`, and a search calls it
+ * thousands of times.
+ */
 export function usagesBeyond(situation: Situation, loads: readonly Load[]): Usage[] {
   return peaksOf(situation, loads)
     .filter(({ use, drawer }) => isBeyond(rounded(use), drawer.work.limit))
@@ -122,20 +128,20 @@ function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   return onDisks === undefined ? [] : peaksOn(rowsOf(situation, 'disk-space'), onDisks, 1);
 }
 
-/** How near TiKV's fullest disk is to its limit, 0..1. */
+/** Returns the use of TiKV's fullest disk relative to its limit, from 0 to 1. */
 function fullnessOf(disks: readonly Peak[]): number {
   const tikv = disks.find(({ drawer }) => drawer.work.component === 'tikv');
   const limit = tikv?.drawer.work.limit ?? 0;
   return tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
 }
 
-/** The part of one of the loads' works that each process gets, 0..1. */
+/** Returns a function that gives each process's fraction of `work`, from 0 to 1. */
 export function partsOf(situation: Situation, loads: readonly Load[], work: Work): (share: Share) => number {
   const fullness = fullnessOf(diskPeaksOf(situation, loads));
   return drawerOf({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).drawn;
 }
 
-/** Of the loads on one resource. */
+/** Returns the peak of each load. All `loads` are on the same resource. */
 function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number): Peak[] {
   const drawers: Drawer[] = [];
   for (const load of loads) drawers.push(drawerOf(load, rows, fullness));
@@ -147,7 +153,7 @@ function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number)
   return peaks;
 }
 
-/** A load on the processes of its component. */
+/** A load, divided among the processes of its component. `drawn` returns the amount of one process. */
 interface Drawer {
   readonly work: Work;
   readonly rows: readonly Row[];
@@ -156,12 +162,12 @@ interface Drawer {
   readonly growth: number;
 }
 
-/** The same process on `count` machines, and its part of the smallest pool that it draws on. */
+/** The same process on `count` machines. `size` is its part of the smallest pool that it uses. */
 interface Sized {
   readonly share: Share;
   readonly count: number;
   readonly size: number;
-  /** It is in the place where the queries arrive. */
+  /** True if the process is in the place where the queries arrive. */
   readonly isNear: boolean;
 }
 
@@ -171,11 +177,11 @@ function drawerOf(
   fullness: number,
 ): Drawer {
   const { component, resource, copied, copies, usual, place, costOn } = work;
-  // A server with more memory gets no more connections, and one whose memory is unknown gets its part too.
+  // Memory load is divided evenly: connections do not depend on a server's memory, or on whether that is known.
   const isEven = resource === 'memory';
   const isOwn = (share: Share) => share.component === component;
   const rows: Row[] = [];
-  // By the serial of the process.
+  // Indexed by the serial of the process.
   const sizes: Sized[] = [];
   let isAnyNear = false;
   for (const row of all) {
@@ -199,7 +205,7 @@ function drawerOf(
     if (isNear === isAnyNear) askedCapacity += count * (isEven ? 1 : size);
   }
   const drawn = (share: Share) => {
-    // Any member of PD may be the one that leads. Servers without Regions get queries by their size.
+    // Any PD member may be the leader. Servers without Regions receive queries in proportion to their size.
     if (component === 'pd') return amount;
     const sized = sizes[share.serial];
     const asked = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
@@ -216,7 +222,7 @@ function drawerOf(
   return { work, rows, drawn, mean: total / capacity, growth };
 }
 
-/** The use of each of a drawer's rows, and the highest. */
+/** The use of each row of a divided load, and the highest of these uses. */
 interface Peak {
   readonly drawer: Drawer;
   readonly uses: readonly number[];
@@ -225,7 +231,10 @@ interface Peak {
   readonly scalable: number;
 }
 
-/** A machine whose caches alone take more of its memory needs other settings, and not more machines beside it. */
+/**
+ * The fraction of memory above which caches alone overfill a machine. Such a machine needs other settings, not more
+ * nodes.
+ */
 const fixedMemoryMost = 0.9;
 
 function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
@@ -252,7 +261,7 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
     }
     const own = (fixed + variable + apart) / capacity;
     const room = (isMemory ? fixedMemoryMost : limit) * capacity;
-    // What the neighbours take of the memory is lowered by their settings, and not by more nodes of this component.
+    // Memory that other components use is lowered by their settings, and not by more nodes of this component.
     if (fixed < room)
       scalable = Math.max(scalable, fixed + apart < room ? own : (fixed + variable) / capacity);
     uses.push(own);
@@ -283,7 +292,7 @@ function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: P
   };
 }
 
-/** The widest name that covers only the busiest nodes. */
+/** Returns the widest name that covers only the busiest nodes. */
 function scopeOf(
   component: Component,
   { group, pool, users }: Row,
@@ -312,7 +321,7 @@ function scopeOf(
   return node.id;
 }
 
-/** So that twice 50 % is not more than all. */
+/** Rounds off floating-point noise, so that 50 % plus 50 % does not exceed 100 %. */
 function rounded(share: number): number {
   return Math.round(share * 1e11) / 1e11;
 }

@@ -1,4 +1,4 @@
-/** The nodes that the files show as down or as leaving. Every answer reads this one list. */
+/** Lists the nodes that the files show as down or leaving. Every answer reads this one list. */
 
 import { remembered } from '../../base/collections/remembered';
 import { isDisconnected } from '../../engines/placement/store/state';
@@ -10,11 +10,14 @@ import { type DescribedStore, holdsRegions } from './stores';
 export interface AbsentNodes {
   /** These nodes do not answer. They count as failed in addition to any failure that is asked about. */
   readonly silent: ReadonlySet<Node>;
-  /** PD is emptying these stores. They get no new copies, and they still serve unless they are also silent. */
+  /** PD is emptying these stores. They receive no new copies, and they still serve unless they are also silent. */
   readonly leaving: ReadonlySet<Node>;
 }
 
-/** A store's own state outranks that of its node, because the simulator describes stores that it has brought back. */
+/**
+ * Returns the absent nodes. A store's own state takes priority over its node's, because the simulator can bring a
+ * store back.
+ */
 export const absentNodes = remembered(({ nodes, stores, view }: Description): AbsentNodes => {
   const silentStores = new Set(stores.flatMap((one) => (isSilentStore(one, view.nowMs) ? one.node : [])));
   return {
@@ -32,8 +35,8 @@ export function outOfService(cluster: Description): Node[] {
 }
 
 /**
- * PD prints Disconnected and Down only for a store that stays. An Offline store shows its silence by its last heartbeat
- * alone. Source: tikv/pd, `BuildStoreInfo`.
+ * Returns true if a store does not answer. PD prints Disconnected and Down only for a store that is not leaving, so
+ * an Offline store is judged by its last heartbeat. Source: tikv/pd, `BuildStoreInfo`.
  */
 function isSilentStore({ state, store }: DescribedStore, nowMs: number): boolean {
   return isDownState(state) || (state === 'Offline' && isDisconnected(store, nowMs));

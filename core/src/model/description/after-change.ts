@@ -1,4 +1,4 @@
-/** The cluster that a change leaves: the new files with today's dumps, under today's load. */
+/** Describes the cluster after a change: the new files with today's dumps, under today's load. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
@@ -13,22 +13,22 @@ import type { Neighbours } from './neighbours';
 import { storeDisks } from './store-disks';
 import { holdsRegions } from './stores';
 
-/** What a change does to the facts that dumps have measured. */
+/** The facts from dumps that a change makes outdated. */
 export interface Outdated {
   /** The ids of the nodes that leave or are deployed anew. */
   readonly replaced: ReadonlySet<string>;
-  /** The ids of the stores that get other labels. */
+  /** The ids of the stores whose labels change. */
   readonly relabelled: ReadonlySet<string>;
-  /** The keys of PD's settings that get other values. */
+  /** The keys of PD's settings whose values change. */
   readonly pdSettings: readonly string[];
-  /** Whether the copies get other placement rules. */
+  /** True if the placement rules change. */
   readonly rules: boolean;
 }
 
 /**
- * Returns the description of `wanted` with all that is known of the running cluster and still true after the change. What the
- * plan has observed counts in today's cores and bytes, so fewer or smaller nodes are busier. Where copies move, PD has
- * balanced them.
+ * Returns the description of `wanted`, with all facts about the running cluster that remain true after the change.
+ * The plan's observations are converted with today's cores and bytes, so fewer or smaller nodes are busier. If copies
+ * move, PD is assumed to have balanced them.
  */
 export function describeAfterChange(
   today: Description,
@@ -50,7 +50,7 @@ export function describeAfterChange(
     !wanted.instances.some((one) => holdsRegions(one) && isResized(one));
   const measuredStore = (one: Instance): Instance => {
     const old = staying.get(one.id);
-    // A new store whose disk no file gives is like the others, as in the simulation.
+    // As in the simulation, a new store whose disk no file gives is assumed to be like the others.
     const like = old ?? instances.find(({ role }) => role === one.role);
     const { diskBytes } = (diskOf(one) === undefined || !isResized(one) ? like : one)?.resources ?? {};
     const keepsLabels = old !== undefined && one.host !== undefined && !outdated.relabelled.has(one.id);
@@ -104,7 +104,10 @@ function withoutKeys(map: MapNode, paths: readonly string[], prefix = ''): MapNo
   return { ...map, pairs };
 }
 
-/** A node that stays is still down or leaving, also where the dump that shows it is outdated. */
+/**
+ * Returns the shown states after the change. A remaining node is still down or leaving, even if the dump that shows
+ * it is outdated.
+ */
 function shownAfter(
   today: Description,
   wanted: Cluster,

@@ -1,4 +1,4 @@
-/** Where the application runs, and what of the cluster is beside it. */
+/** Locates the application, and checks whether the cluster's leaders are in its zone. */
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { blankStore } from '../../engines/placement/model/store';
@@ -8,7 +8,10 @@ import type { Application } from '../sizing/subject';
 import { type DataClass, isForTiflash } from './classes';
 import type { Node } from './nodes';
 
-/** Undefined without `workload.zone`, or where no TiDB server is known to be in that zone. */
+/**
+ * Returns the application's location, or undefined without `workload.zone` or if no TiDB server is known to be in
+ * that zone.
+ */
 export function applicationOf(
   plan: Plan | undefined,
   nodes: readonly Node[],

@@ -1,4 +1,7 @@
-/** Data that one list of placement rules governs: the cluster's own, and that of each policy or range beside it. */
+/**
+ * Divides the data into classes. A class is all data under one list of placement rules: the cluster's default, or
+ * that of a policy or range.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { RuleView } from '../../engines/placement/model/cluster-view';
@@ -13,23 +16,23 @@ import { tableRange } from './table-range';
 import { firstTableId, type TableAtHand } from './tables';
 
 export interface DataClass {
-  /** Policies, or groups of rules, that set it apart; none for the data that has none. */
+  /** The policies or rule groups that distinguish this class. Empty for the main class. */
   readonly names: readonly string[];
   readonly rules: readonly Rule[];
-  /** Keys under these rules; there may be more. */
+  /** One key range under these rules. There may be others. */
   readonly range: KeyRange;
-  /** Of all data, 0..1. */
+  /** The class's fraction of all data, from 0 to 1. */
   readonly share: number;
 }
 
 export interface ClassesAt {
-  /** The main one first: that of the range in which the key space begins. */
+  /** The classes. The first is the main class, whose range begins the key space. */
   readonly classes: readonly DataClass[];
-  /** Nothing tells how much data each has: they are taken to have equal parts. */
+  /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
 }
 
-/** About one Region, which is the least that a table has. */
+/** The assumed size of an unlisted table: about one Region, which is the minimum for a table. */
 const smallTableBytes = 96 * 2 ** 20;
 
 interface Building {
@@ -40,8 +43,8 @@ interface Building {
 }
 
 /**
- * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. A measured amount depends
- * on the number of copies, so it gets the classes as if the tables were all data.
+ * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. A measured amount
+ * depends on the number of copies, so that function receives the classes as if the tables were all the data.
  */
 export function classesOf(
   set: RuleSet | undefined,
@@ -77,7 +80,7 @@ export function classesOf(
   return { classes: withShares(shares), areSharesAssumed: shares === undefined };
 }
 
-/** By the tables of the plan; undefined where one of a class has no size. */
+/** Returns each class's fraction of the data, by the plan's tables. Returns undefined if a table has no size. */
 function sharesOf(
   classes: readonly Building[],
   tables: readonly TableAtHand[],
@@ -87,20 +90,21 @@ function sharesOf(
   const classOf = new Map(classes.flatMap(({ startKeys }, at) => startKeys.map((key) => [key, at])));
   const bytes = classes.map(() => 0);
   for (const table of tables) {
-    // Only a statement names it. Its rule counts, but no disk is judged by a guess of its size.
+    // Only a SQL statement names an unlisted table. Its rule counts, but its size is kept too small to affect any
+    // disk.
     const own = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
     if (own === undefined) return undefined;
-    // A table without rules of its own lies in the main class.
+    // A table without its own rules belongs to the main class.
     const at = classOf.get(tableRange(table.id).startKey) ?? 0;
     bytes[at] = (bytes[at] ?? 0) + own;
   }
   const listed = sum(bytes);
-  // The data that the tables leave over is in the main class.
+  // All data outside the listed tables belongs to the main class.
   const rest = Math.max(0, dataBytes - listed);
   return listed === 0 ? undefined : bytes.map((part, at) => (part + (at === 0 ? rest : 0)) / (listed + rest));
 }
 
-/** The class of the plan's table at an index. */
+/** Returns the index of the class of the plan's table at `index`. */
 export function classOfTable(classes: readonly DataClass[], view: RuleView, index: number): number {
   const { startKey, endKey } = tableRange(firstTableId + index);
   const keyOf = (rules: readonly Rule[]) => JSON.stringify(rules.map(contentOf));
@@ -111,7 +115,7 @@ export function classOfTable(classes: readonly DataClass[], view: RuleView, inde
   );
 }
 
-/** What of a rule decides where copies go. */
+/** Returns the fields of a rule that decide where copies are placed. */
 function contentOf({ role, isWitness, count, labelConstraints, locationLabels, isolationLevel }: Rule) {
   return [role, isWitness, count, labelConstraints, locationLabels, isolationLevel];
 }
@@ -125,19 +129,19 @@ function namesOf(rules: readonly Rule[], placement: Placement | undefined): read
   });
 }
 
-/** TiFlash's learners neither vote nor bring anything back. */
+/** Returns true if a rule places copies on TiFlash. These learners do not vote, and cannot restore lost data. */
 export function isForTiflash({ labelConstraints }: Rule): boolean {
   return labelConstraints.some(
     ({ key, op, values }) => key === 'engine' && op === 'in' && !values.includes('tikv'),
   );
 }
 
-/** The copies of a Region that vote under these rules. */
+/** Returns the number of voting copies of a Region under these rules. */
 export function voterCount(rules: readonly Rule[]): number {
   return rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
 }
 
-/** The copies of a Region that these rules put on TiKV, learners among them. */
+/** Returns the number of copies of a Region that these rules put on TiKV, including learners. */
 export function tikvCopies(rules: readonly Rule[]): number {
   return rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
 }

@@ -1,4 +1,4 @@
-/** How much the cluster holds: as sizing has it, from dumps or the plan; else an assumption. */
+/** Computes how much data the cluster holds: the figure of the sizing, from dumps or the plan, or else an assumption. */
 
 import { sum } from '../../base/collections/sum';
 import { assumedFill } from '../../base/facts/assumed-fill';
@@ -10,22 +10,25 @@ import { fillSheet } from '../sizing/sheet';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
 
 export interface Data {
-  /** Regions of the cluster. */
+  /** The number of Regions in the cluster. */
   readonly regions: number;
-  /** Room of one copy on disk, the mean. Bytes. */
+  /** The mean disk space of one copy of a Region, in bytes. */
   readonly copyBytes: number;
-  /** The same in TiFlash, where a dump has measured it or the plan gives the sizes of its tables. */
+  /**
+   * The mean disk space of one copy in TiFlash. Set if a dump has measured it, or the plan gives the sizes of its
+   * tables.
+   */
   readonly tiflashCopyBytes?: number;
-  /** What a Write Node keeps on its own disk, as its budget in `size` has it. Its copies are in S3. */
+  /** The bytes on a Write Node's own disk, from its budget in `size`. Its copies are in S3. */
   readonly writeNodeBytes: number;
-  /** Nothing tells the amount: the disks are taken to be as full as `assumedFill` says. */
+  /** True if the amount is unknown, and the disks are assumed to be filled to `assumedFill`. */
   readonly isAssumed: boolean;
 }
 
-/** Where no disk is known either. */
+/** The disk size that is assumed if neither the data nor the disk is known. */
 export const assumedDiskBytes = 1.5e12;
 
-/** `splitBytes`: the size at which TiKV splits a Region. */
+/** Returns the cluster's data. `splitBytes` is the size at which TiKV splits a Region. */
 export function dataOf(demand: Demand, splitBytes: number): Data {
   const { subject, sheet: planned } = demand;
   const [writeNode] = instancesOf(subject.cluster, 'tiflash-write');
@@ -39,7 +42,7 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
     const count = sheet.value('regions_count')?.mid;
     const used = sheet.value('storage_per_store')?.mid;
     if (count !== undefined && used !== undefined && count > 0) {
-      // What was measured is there whatever the rules say; the formulas count all that they ask for.
+      // A measurement covers the copies that exist, but the formulas count all copies that the rules ask for.
       const { peers, usedBytes } = subject.measured;
       const held = usedBytes === undefined ? subject.replicas : copies;
       const tiflashCopyBytes = (sheet.value('tiflash_storage')?.mid ?? 0) / (count * subject.tiflashCopies);
@@ -58,17 +61,17 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
   return { regions, copyBytes: splitBytes, writeNodeBytes, isAssumed: true };
 }
 
-/** Copies of a Region on TiKV, the mean over all data. */
+/** Returns the mean number of copies of a Region on TiKV, with at most one on each of `stores` stores. */
 export function copiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
   const mean = classes.reduce(
     (sum, { rules, share }) => sum + share * Math.min(tikvCopies(rules), stores),
     0,
   );
-  // Shares add up to 1 only nearly.
+  // Round, because the shares add up to 1 only approximately.
   return Number(mean.toPrecision(12));
 }
 
-/** The same in TiFlash, on so many stores. */
+/** Returns the mean number of copies of a Region in TiFlash, with at most one on each of `stores` stores. */
 export function tiflashCopiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
   return classes.reduce(
     (sum, { rules, share }) => sum + share * Math.min(rules.find(isForTiflash)?.count ?? 0, stores),
@@ -76,7 +79,7 @@ export function tiflashCopiesOf(classes: readonly DataClass[], stores = Number.P
   );
 }
 
-/** Room of one copy on a store of that role. Bytes. */
+/** Returns the disk space of one copy on a store of that role, in bytes. */
 export function copyBytesOn({ copyBytes, tiflashCopyBytes = copyBytes }: Data, role: Role): number {
   return role === 'tiflash' ? tiflashCopyBytes : copyBytes;
 }

@@ -1,6 +1,6 @@
 /**
- * One cluster as it runs, as plain data, made once from files, plan and dumps: what every command, lens and report
- * answers from. Where nothing is known an assumption is made, and said.
+ * Builds the description: one running cluster as plain data, from its files, plan and dumps. Every command, lens and
+ * report starts from it. Unknown facts are assumed, and each assumption is listed.
  */
 
 import { type Message, message } from '../../base/messages/message';
@@ -56,77 +56,80 @@ export interface Description {
   readonly name: string;
   readonly path: string;
   readonly version: string;
-  /** No file gives the version: the newest LTS is taken. */
+  /** True if no file gives the version, so the newest LTS is assumed. */
   readonly isVersionAssumed: boolean;
   readonly isKubernetes: boolean;
-  /** Between the components. */
+  /** True if TLS is enabled between the components. */
   readonly hasTls: boolean;
   readonly kind: Cluster['kind'];
   readonly namespace?: string;
-  /** As TiUP or Kubernetes knows it; empty where no file tells. */
+  /** The cluster's name in TiUP or Kubernetes. Empty if no file gives it. */
   readonly deployedAs: string;
-  /** Pods that TiDB Operator adds for TiKV stores that stay away. */
+  /** The most Pods that TiDB Operator adds to replace TiKV stores that stay down. */
   readonly failoverPods: number;
-  /** What the files leave out of the cluster. */
+  /** The parts of the cluster that the files leave out. */
   readonly missing: readonly string[];
   readonly standings: Standings;
   readonly nodes: readonly Node[];
   /** The location labels in force, coarse to fine. */
   readonly levels: readonly string[];
-  /** Those of them that Kubernetes' Nodes have, and no file. */
+  /** The location labels whose values are only on the Kubernetes Nodes, and in no file. */
   readonly unknownLabels: readonly string[];
-  /** Rules whose isolation level depends on them: PD's decisions are worked out without it. */
+  /** The rules whose isolation level depends on `unknownLabels`. PD's decisions are computed without that isolation. */
   readonly openIsolation: readonly Rule[];
   /** PD's settings, stores and rules, as its decisions see them. */
   readonly view: ClusterView;
-  /** In the order of the files; the view has them by id. */
+  /** The stores in file order. `view` has them by id. */
   readonly stores: readonly DescribedStore[];
   readonly storeById: ReadonlyMap<number, DescribedStore>;
-  /** What TiDB, PD, TiCDC and monitoring take of the stores' disks, by the store's address. */
+  /** The space that TiDB, PD, TiCDC and monitoring use on the stores' disks, by the store's address. */
   readonly neighbours: ReadonlyMap<string, Neighbours>;
   readonly schedulers: Schedulers;
   readonly storeLimits: StoreLimits;
-  /** Of TiKV. */
+  /** TiKV's reserve of disk space. */
   readonly diskReserve: DiskReserve;
-  /** Nothing where placement rules are off. */
+  /** The placement rules. Undefined if they are switched off. */
   readonly rules: RuleSet | undefined;
   /** The data by the rules that govern it, the main class first. */
   readonly classes: readonly DataClass[];
-  /** Nothing tells how much data each class has: they are taken to have equal parts. */
+  /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
-  /** The fewest TiFlash replicas of a table that is only assumed to be spread by `levels`. */
+  /** The lowest TiFlash replica count among the tables that are only assumed to be spread by `levels`. */
   readonly unlabelledReplicas: number | undefined;
   readonly data: Data;
-  /** What the plan's workload asks of each component. */
+  /** The resources that the plan's workload needs from each component. */
   readonly demand: Demand;
-  /** By the node's id. */
+  /** The hardware of each node, by node id. */
   readonly hardware: ReadonlyMap<string, NodeHardware>;
-  /** Of a dump. */
+  /** The Regions from a dump, if there is one. */
   readonly regions: RegionSource | undefined;
   readonly raftstore: RaftstoreSettings;
   readonly requests: Requests;
   readonly snapshotBytesPerSecond: number;
-  /** `tidb_gc_life_time`, where a scenario has set it. */
+  /** `tidb_gc_life_time`, if a scenario has set it. */
   readonly gcLifeMs?: number;
-  /** Which dumps were given, by the commands of pd-ctl. */
+  /** The dumps that were given, named by their pd-ctl commands. */
   readonly dumps: readonly string[];
-  /** An isolation level that is none of the location labels: PD refuses it. */
+  /** An isolation level that PD refuses because it is not one of the location labels. */
   readonly refusedIsolation?: string;
   readonly assumptions: readonly Message[];
-  /** Those of them that are about placement rules; none where neither files nor dumps have some. */
+  /** The assumptions about placement rules. Empty if neither files nor dumps have any rules. */
   readonly ruleAssumptions: readonly Message[];
-  /** Those of them that name rules which PD would refuse, and which are left out. */
+  /** The assumptions that name rules which PD would refuse, and which are therefore left out. */
   readonly refusedRules: readonly Message[];
-  /** Those of them that are about the facts whose standing is `unknown`. */
+  /** The assumptions about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
-  /** Those of them that every answer lists: a version that is not known, the assumed zones of machines and Pods, and the labels and sizes of TiFlash replicas. */
+  /**
+   * The assumptions that every answer lists: an unknown version, the assumed zones of machines and Pods, and the
+   * labels and sizes of TiFlash replicas.
+   */
   readonly commonAssumptions: readonly Message[];
 }
 
-/** Descriptions by cluster and plan: lens, hover and report ask about the same one. */
+/** A cache of descriptions by cluster and plan, because lens, hover and report ask for the same one. */
 const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly description: Description }>();
 
-/** Nothing is refused: what is not known is assumed, and said. */
+/** Returns the description of a cluster. Never refuses: unknown facts are assumed, and listed as assumptions. */
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   const known = made.get(cluster);
   if (known !== undefined && known.plan === plan) return known.description;
@@ -139,11 +142,11 @@ export function describeCluster(cluster: Cluster, plan?: Plan): Description {
 export interface Earlier {
   /** The nodes that the plan has observed, and the data on them. */
   readonly subject: Subject;
-  /** What a dump has shown on each disk besides the store's data, by the id of the store. */
+  /** The space that a dump showed on each disk besides the store's data, by store id. */
   readonly otherBytes: ReadonlyMap<string, Neighbours>;
 }
 
-/** Returns a description that is not remembered. With `earlier`, the cluster carries the load and the data of that state. */
+/** Returns a description without caching it. With `earlier`, the cluster carries the load and the data of that state. */
 export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?: Earlier): Description {
   const standings = standingsOf(written);
   const cluster = likelyCluster(withDumpedMembers(asRunning(written)), standings);
@@ -192,7 +195,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     ...neighboursOf({ stores: at.stores, demand }),
     ...(earlier?.otherBytes ?? []),
   ]);
-  // A measured fill includes the neighbours, and so does an assumed one.
+  // A measured or assumed fill already includes the co-tenants.
   const stores =
     dumps.includes('store') || data.isAssumed ? at.stores : besideNeighbours(at.stores, neighbours);
   const view = clusterView({
@@ -267,7 +270,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
   };
 }
 
-/** Matters where Regions have more peers than rules ask for: in dumps, and when stores return. */
+/** Returns the assumption on how PD removes surplus peers, which occur in dumps and when stores return. */
 export function surplusAssumption(version: string): readonly Message[] {
   return repairsSurplusAsNow(version) ? [] : [message(messages.surplus, { version })];
 }
@@ -309,7 +312,7 @@ function stateAssumptions(
   ];
 }
 
-/** Returns whether the files switch on TLS between the components. */
+/** Returns true if the files enable TLS between the components. */
 export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
   const maps = [root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []);
   const path = kubernetes ? 'spec.tlsCluster.enabled' : 'global.enable_tls';
@@ -317,8 +320,8 @@ export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
 }
 
 /**
- * The cluster with the PD members of its dump. The file's stay if the dump has as many, or none of them: then the two
- * more likely spell the same members differently.
+ * Returns the cluster with the PD members of its dump. The file's members are kept if the dump has equally many, or
+ * none of them, because the two then probably spell the same members differently.
  */
 export function withDumpedMembers(cluster: Cluster): Cluster {
   const members = cluster.running?.state.members;

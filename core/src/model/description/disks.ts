@@ -1,4 +1,4 @@
-/** Which instances write to which disk, and how large it is. */
+/** Determines which instances write to which disk, and how large each disk is. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -8,22 +8,25 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { Demand } from '../sizing/demand';
 import type { DescribedStore } from './stores';
 
-/** The parts of a description that say who writes to which disk. */
+/** The parts of a description that determine which instance writes to which disk. */
 export interface Writers {
   readonly stores: readonly DescribedStore[];
   readonly demand: Demand;
 }
 
 export interface Disk {
-  /** In the order of the file. */
+  /** The instances on the disk, in file order. */
   readonly instances: readonly [Instance, ...Instance[]];
-  /** Undefined where no file gives it. */
+  /** The size of the disk. Undefined if no file gives it. */
   readonly totalBytes: number | undefined;
 }
 
 const writers: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'monitoring'];
 
-/** Two instances of a machine share a disk where the plan names the same one for both, or where a dump shows it. */
+/**
+ * Returns the disks. Two instances of a machine share a disk if the plan names the same disk for both, or if a dump
+ * shows it.
+ */
 export const usedDisks = remembered(({ stores, demand }: Writers): Disk[] => {
   const instances = demand.subject.cluster.instances.filter(({ role }) => writers.includes(role));
   const storeOf = new Map(stores.map((store) => [store.node.id, store]));
@@ -37,7 +40,7 @@ export const usedDisks = remembered(({ stores, demand }: Writers): Disk[] => {
   };
   return [...groupBy(instances, diskOf).values()].map((own) => {
     const [store] = own.flatMap(({ id }) => storeOf.get(id) ?? []);
-    // The plan divides a disk among TiKV and TiFlash, and tells all others the whole.
+    // The plan divides a disk's size among TiKV and TiFlash, and gives all other roles the whole size.
     const ofCaches = sum(own.map((one) => (one.tiflashMode === 'compute' ? statedBytes(one) : 0)));
     const divided = (store?.store.capacityBytes ?? 0) + ofCaches;
     return { instances: own, totalBytes: divided || statedBytes(own[0]) || undefined };

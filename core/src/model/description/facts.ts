@@ -1,4 +1,4 @@
-/** The facts that a verdict can rest on, and how well each is known. */
+/** Lists the facts that a verdict can rest on, and how well each is known. */
 
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import type { Unseen } from '../../input/cluster/shown';
@@ -7,12 +7,15 @@ import { findPath } from '../../input/formats/keys';
 import { undefinedPolicies } from './tables';
 
 /**
- * `measured`: a dump or pasted output shows it. `stated`: a file says it, or leaves it to a documented default.
- * `assumed`: nothing says it, and the usual value is taken. `unknown`: a running cluster has a value that was not seen.
+ * How well a fact is known.
+ * `measured`: a dump or pasted output shows it.
+ * `stated`: a file says it, or leaves it to a documented default.
+ * `assumed`: no source gives it, and the usual value is used.
+ * `unknown`: a running cluster has a value that was not seen.
  */
 export type Standing = 'measured' | 'stated' | 'assumed' | 'unknown';
 
-/** The dump that gives each fact. A verdict's `rests` lists these. */
+/** The command that shows each fact. A verdict's `rests` lists these commands. */
 export const factSources = {
   replicas: 'pd-ctl config show replication',
   locationLabels: 'pd-ctl config show replication',
@@ -21,9 +24,9 @@ export const factSources = {
   memberStates: 'pd-ctl health',
   serverStates: 'tiup cluster display',
   rules: 'pd-ctl config placement-rules show',
-  /** The definitions of the placement policies that tables have. */
+  /** The definitions of the placement policies that tables use. */
   policies: 'SHOW CREATE PLACEMENT POLICY',
-  /** Which PD members and TiDB servers there are. */
+  /** `members` lists the PD members, and `servers` the TiDB servers. */
   members: 'pd-ctl member',
   servers: 'tiup cluster display',
   /** The volumes, limits and spreading of Pods. */
@@ -34,7 +37,10 @@ export type Fact = keyof typeof factSources;
 
 export type Standings = Readonly<Record<Fact, Standing>>;
 
-/** How well the files and dumps of a cluster give each fact. What an import did not see is unknown until one of them does. */
+/**
+ * Returns how well the files and dumps give each fact. A fact that an import did not see is unknown until a file or
+ * dump gives it.
+ */
 export function standingsOf(cluster: Cluster): Standings {
   const { running, placement, shown, replication, instances } = cluster;
   const { config, stores, members } = running?.state ?? {};
@@ -72,7 +78,10 @@ export function standingsOf(cluster: Cluster): Standings {
   };
 }
 
-/** TiFlash gets copies only by the rules that TiDB writes for each table. Source: docs, troubleshoot-tiflash. */
+/**
+ * Returns the standing of the rules without a dump of them. A TiFlash with Regions proves that unseen rules exist,
+ * because it receives copies only through TiDB's rule for each table. Source: docs, troubleshoot-tiflash.
+ */
 function rulesStanding({ running, placement }: Cluster): Standing {
   const isInUse = running?.state.stores?.some(
     ({ isTiFlash, regions = 0, state }) => isTiFlash && regions > 0 && state !== 'Tombstone',
@@ -80,7 +89,7 @@ function rulesStanding({ running, placement }: Cluster): Standing {
   return isInUse === true ? 'unknown' : placement === undefined ? 'assumed' : 'stated';
 }
 
-/** Whether rules that were not given decide what this node holds. */
+/** Returns true if placement rules that were not given decide what this node holds. */
 export function areRulesOpen(
   { standings }: { readonly standings: Standings },
   { role }: { readonly role: string },

@@ -2,7 +2,7 @@ import { sum } from '../../base/collections/sum';
 import type { Description } from './describe';
 import type { DescribedStore } from './stores';
 
-/** The share of their disks that these stores fill; nothing where no disk is known. */
+/** Computes how full the disks of stores are, as a fraction. The fill is undefined if no disk size is known. */
 export function fillOf(
   stores: readonly DescribedStore[],
   usedBytes: (store: DescribedStore) => number,
@@ -11,13 +11,13 @@ export function fillOf(
   const known = stores.filter(({ node, store }) => node.tiflashMode !== 'write' && store.capacityBytes > 0);
   const disks = new Map(known.map(({ disk, store }) => [disk, store.capacityBytes]));
   const capacity = sum([...disks.values()]);
-  // Rounded, so that twice 50 % is not more than all.
+  // Round, so that 50 % plus 50 % does not exceed 100 %.
   return capacity > 0
     ? Number((sum(known.map((store) => usedBytes(store))) / capacity).toPrecision(12))
     : undefined;
 }
 
-/** Whether the files say how much data there is, and how large the disks are. */
+/** Returns true if the files give both the amount of data and the sizes of TiKV's disks. */
 export function knowsFill({ cluster }: { readonly cluster: Description }): boolean {
   return (
     !cluster.data.isAssumed &&

@@ -1,4 +1,4 @@
-/** What each node may use of its machine, as far as the files give it. Disk sizes are with the stores. */
+/** Collects what each node may use of its machine, as far as the files give it. Disk sizes are described with the stores. */
 
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
@@ -17,19 +17,19 @@ export interface NodeHardware {
   readonly tenants: Tenants | undefined;
 }
 
-/** A node's place in the memory budget of its machine or Pod, without any load. Bytes. */
+/** A node's figures in the memory budget of its machine or Pod, without any load, in bytes. */
 interface NodeMemory {
   readonly idleBytes: number;
   readonly capBytes: number | undefined;
-  /** Of the machine or the Pod. */
+  /** The memory of the machine or the Pod. */
   readonly totalBytes: number | undefined;
   readonly systemBytes: number;
-  /** Of other clusters, and of components that are not counted, such as monitoring. */
+  /** The memory of other clusters, and of components that are not counted, such as monitoring. */
   readonly otherBytes: number;
   readonly isPod: boolean;
 }
 
-/** By the node's id. */
+/** Returns the hardware of each node, by node id. */
 export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<string, NodeHardware> {
   const connectionsOf = connectionLimits(cluster);
   const memories = memoriesOf(cluster, plan);

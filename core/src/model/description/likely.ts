@@ -1,4 +1,7 @@
-/** Ordinary values for what an import did not see. They stay unknown: `standings` says so, and so do the assumptions. */
+/**
+ * Fills in likely values for the facts that an import did not see. These facts remain unknown in `standings` and in
+ * the assumptions.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -23,7 +26,7 @@ const messages = {
   rules: tr('TiFlash holds Regions, so PD has placement rules that were not given. `{command}` shows them.'),
 };
 
-/** The cluster as it most likely runs. It is the same object where nothing of that kind is unknown. */
+/** Returns the cluster with likely replicas and labels. Returns the same object if none of these is unknown. */
 export function likelyCluster(cluster: Cluster, standings: Standings): Cluster {
   const isUnknown = (fact: keyof Standings) => standings[fact] === 'unknown';
   if (!isUnknown('replicas') && !isUnknown('locationLabels') && !isUnknown('storeLabels')) return cluster;
@@ -38,7 +41,7 @@ export function likelyCluster(cluster: Cluster, standings: Standings): Cluster {
   return { ...cluster, replication, instances };
 }
 
-/** What is said of the unknown facts of a likely cluster. */
+/** Returns the assumptions on the unknown facts of a cluster from `likelyCluster`. */
 export function unknownFactMessages({ replication, instances }: Cluster, standings: Standings): Message[] {
   const levels = replication.locationLabels.value;
   const hasLabels = instances.some((instance) => isTiKV(instance) && instance.labels.length > 0);
@@ -54,22 +57,28 @@ export function unknownFactMessages({ replication, instances }: Cluster, standin
   );
 }
 
-/** Each Region has one leader, so the peers for each leader are its copies. Undefined where the counts do not tell. */
+/**
+ * Returns the number of copies as the ratio of peers to leaders, because each Region has one leader. Returns
+ * undefined if the counts are inconclusive.
+ */
 function countedCopies({ running }: Cluster): number | undefined {
   const stores =
     running?.state.stores?.filter(({ isTiFlash, state }) => !isTiFlash && state !== 'Tombstone') ?? [];
-  // A store that is gone keeps its last counts.
+  // A store that is not up still shows its last counts.
   if (stores.some(({ state }) => state !== 'Up')) return undefined;
   const ratio = sum(stores.map(({ regions = 0 }) => regions)) / sum(stores.map(({ leaders = 0 }) => leaders));
   const copies = Math.round(ratio);
-  // With a copy on every store, PD may want more than it can place.
+  // If every store has a copy, `max-replicas` may be higher than the number that PD can place.
   const mayWantMore = copies >= stores.length && copies < 3;
   return copies >= 1 && copies <= stores.length && Math.abs(ratio - copies) < 0.02 && !mayWantMore
     ? copies
     : undefined;
 }
 
-/** The labels that name a level and that most stores have, coarse to fine. Of two of one rank, the finer has more values. */
+/**
+ * Returns the labels that name a level and that most stores have, coarse to fine. Within one rank, the label with
+ * more values is finer.
+ */
 function likelyLevels(stores: readonly Instance[]): string[] {
   const labels = stores.flatMap(({ labels: own, host, plannedDomains = [] }) =>
     own.length === 0 && host === undefined ? plannedDomains : own,
@@ -85,7 +94,7 @@ function likelyLevels(stores: readonly Instance[]): string[] {
     .map(({ key }) => key);
 }
 
-/** TiDB Operator gives a store the location labels of its Node. */
+/** Returns a store with the location labels of its Node, which TiDB Operator copies to it. */
 function withNodeLabels(instance: Instance, levels: readonly string[]): Instance {
   const labels =
     isTiKV(instance) && instance.host === undefined ? statedLabels(instance.plannedDomains, levels) : [];

@@ -1,4 +1,7 @@
-/** What TiDB, PD, TiCDC and monitoring take of the disks that they share with stores. */
+/**
+ * Computes the disk space that co-tenants use. A co-tenant is a TiDB, PD, TiCDC or monitoring process on the disk of
+ * a store.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -8,14 +11,17 @@ import { bytesIn } from '../sizing/disk/part';
 import { usedDisks, type Writers } from './disks';
 import { type DescribedStore, holdsRegions } from './stores';
 
-/** Bytes today. */
+/** The bytes that co-tenants use today. */
 export interface Neighbours {
   readonly bytes: number;
-  /** The part of them that grows with the queries: TiCDC's backlog. */
+  /** The part of `bytes` that grows with the queries: TiCDC's backlog. */
   readonly growingBytes: number;
 }
 
-/** By the id of the store. The stores of a disk bear equal parts. Stores without neighbours are left out. */
+/**
+ * Returns the co-tenants' space by store id, divided equally among the stores of a disk. Stores without co-tenants
+ * are omitted.
+ */
 export function neighboursOf(cluster: Writers): ReadonlyMap<string, Neighbours> {
   const found = new Map<string, Neighbours>();
   const knowsDisks = cluster.stores.some(({ store }) => store.capacityBytes > 0);
@@ -33,18 +39,24 @@ export function neighboursOf(cluster: Writers): ReadonlyMap<string, Neighbours> 
   return found;
 }
 
-/** A Compute Node has a part of the disk to itself. */
+/** Returns true for a role that can be a co-tenant. A Compute Node is not one, because it has its own part of the disk. */
 function isNeighbour({ role }: Instance): boolean {
   return role !== 'tikv' && role !== 'tiflash';
 }
 
-/** This is asked at each keystroke, and most stores have a machine of their own. */
+/**
+ * Returns true if any store shares a machine with a co-tenant. This quick check matters, because it runs on every
+ * keystroke.
+ */
 function sharesMachines(instances: readonly Instance[]): boolean {
   const hosts = new Set(instances.flatMap((one) => (isNeighbour(one) && one.host?.value) || []));
   return instances.some((one) => holdsRegions(one) && hosts.has(one.host?.value ?? ''));
 }
 
-/** The stores with their neighbours' parts taken off the free space. For disks that no dump has measured. */
+/**
+ * Returns the stores with their co-tenants' space subtracted from the free space. Only for disks that no dump has
+ * measured.
+ */
 export function besideNeighbours(
   stores: readonly DescribedStore[],
   neighbours: ReadonlyMap<string, Neighbours>,

@@ -1,4 +1,7 @@
-/** The processes of a cluster and where they stand, as plain data: by their labels, else by their neighbours' on one machine. */
+/**
+ * Builds the nodes of a cluster: its processes with their locations. A location comes from the node's own labels, or
+ * else from the stores on its machine.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -19,22 +22,25 @@ export interface Node {
   readonly tiflashMode?: TiFlashMode;
   /** The size of a Compute Node's cache. */
   readonly cacheBytes?: number;
-  /** PD's member name, else the id. */
+  /** The member name for PD, otherwise the id. */
   readonly name: string;
-  /** Nodes with one machine fail together. */
+  /** A key for the machine. Nodes with the same key fail together. */
   readonly machine: string;
-  /** The machine's address as written; the Pod's name on Kubernetes, where no machine is known yet. */
+  /** The machine's address as written. On Kubernetes this is the Pod's name, because no machine is known yet. */
   readonly machineName: string;
-  /** Absent for Pods: Kubernetes chooses their machines later. */
+  /** The machine's address. Absent for Pods, because Kubernetes chooses their machines later. */
   readonly address?: string;
-  /** Of a Pod outside the cluster's own namespace. */
+  /** Set only for a Pod outside the cluster's own namespace. */
   readonly namespace?: string;
-  /** A dump, pasted output or a comment shows it as Down or Disconnected. Every answer counts it as failed. */
+  /** True if a dump, pasted output or a comment shows the node as Down or Disconnected. Every answer counts it as failed. */
   readonly isDown: boolean;
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
-  /** The same with those that its subnet suggests. Absent where nothing is guessed. No mark and no advice may rest on them. */
+  /**
+   * `domains` plus the values that the subnet suggests. Absent if nothing is guessed. No mark or advice may rest on
+   * them.
+   */
   readonly likelyDomains?: ReadonlyMap<string, string>;
 }
 
@@ -82,17 +88,17 @@ export function guessedMachines(nodes: readonly Node[]): string[] {
   return [...new Set(nodes.flatMap(({ likelyDomains, machineName }) => (likelyDomains ? machineName : [])))];
 }
 
-/** The PD members that are shown as down. */
+/** Returns the PD members that are shown as down. */
 export function deadMembers(nodes: readonly Node[]): readonly Node[] {
   return nodes.filter(({ role, isDown }) => role === 'pd' && isDown);
 }
 
-/** The value of a label: its own, else that of the stores on the same machine; undefined where nothing says it. */
+/** Returns a node's value for a label: its own, else that of the stores on the same machine, else undefined. */
 export function domainOf({ domains }: Node, key: string): string | undefined {
   return domains.get(key.toLowerCase());
 }
 
-/** As PD reads labels: without case, and the first of two counts. */
+/** Returns an instance's own domains. As in PD, keys are case-insensitive, and the first of two equal keys wins. */
 const ownDomains = remembered(
   ({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
     new Map(
@@ -103,7 +109,7 @@ const ownDomains = remembered(
     ),
 );
 
-/** The one value that the stores of a machine have; nothing where they contradict one another. */
+/** Returns the domains on which the stores of a machine agree. A key with conflicting values is omitted. */
 function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string> {
   const places = stores.map((store) => ownDomains(store));
   if (places.length === 1 && places[0] !== undefined) return places[0];
@@ -118,7 +124,10 @@ function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string>
   );
 }
 
-/** One address is one machine. A Pod has none yet: its host label stands for it, else it is taken to have its own. */
+/**
+ * Returns the key of an instance's machine: its address. A Pod is identified by its host label, or else assumed to
+ * have its own machine.
+ */
 function machineOf(instance: Instance, { replication }: Cluster): string {
   if (instance.host !== undefined) return `address ${instance.host.value.toLowerCase()}`;
   const levels = replication.locationLabels.value;

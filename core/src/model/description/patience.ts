@@ -1,9 +1,10 @@
-/** How long PD waits for a store before it makes its copies anew. */
+/** Computes how long PD waits for a silent store before it rebuilds the store's copies. */
 import type { Description } from './describe';
 
 /**
- * PD replaces a peer whose store has been silent for max-store-down-time, and not before TiKV reports the peer as down, after
- * raftstore.max-peer-down-duration. Source: tikv/pd pkg/schedule/checker/rule_checker.go, isDownPeer.
+ * Returns the waiting time. PD replaces a peer once its store has been silent for max-store-down-time, and not before
+ * TiKV reports the peer as down, after raftstore.max-peer-down-duration. Source: tikv/pd
+ * pkg/schedule/checker/rule_checker.go, isDownPeer.
  */
 export function patienceMs({ view, raftstore }: Pick<Description, 'view' | 'raftstore'>): number {
   return Math.max(view.config.schedule.maxStoreDownMs, raftstore.maxPeerDownMs);

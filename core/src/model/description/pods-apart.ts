@@ -1,4 +1,4 @@
-/** Whether a manifest keeps the Pods of each component on different Nodes. */
+/** Checks whether a manifest keeps the Pods of each component on different Nodes. */
 
 import type { Role } from '../../base/facts/roles';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -9,8 +9,8 @@ import type { Description } from './describe';
 const roles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /**
- * Returns whether the loss of a Node takes at most one Pod of each component. A strict spread over the Nodes counts too. It
- * needs as many Nodes as Pods, which the answers list as an assumption.
+ * Returns true if the loss of a Node takes at most one Pod of each component. A strict spread over the Nodes counts
+ * too; it needs as many Nodes as Pods, which the answers list as an assumption.
  */
 export function arePodsApart(cluster: Description): boolean {
   return roles.every((role) =>
@@ -24,7 +24,7 @@ export function arePodsApart(cluster: Description): boolean {
   );
 }
 
-/** Returns whether a required anti-affinity gives each Pod of the role a Node of its own, however few Nodes there are. */
+/** Returns true if a required anti-affinity gives each Pod of the role its own Node, however few Nodes there are. */
 export function mustPodsBeApart(cluster: Description, role: Role): boolean {
   return holds(cluster, role, ({ mustBeApart }) => mustBeApart);
 }

@@ -1,4 +1,4 @@
-/** The Regions of a dump, one by one: there may be millions, and few are asked for in full. */
+/** Gives lazy access to the Regions of a dump. There may be millions, and few are needed as objects. */
 
 import { remembered } from '../../base/collections/remembered';
 import type { Region } from '../../engines/placement/model/region';
@@ -7,14 +7,14 @@ import { regionAt, regionsOf } from '../../input/formats/pd/region-at';
 
 export interface RegionSource {
   readonly count: number;
-  /** It has all Regions of the cluster; `pd-ctl region topsize` lists some alone. */
+  /** True if the dump has all Regions of the cluster. `pd-ctl region topsize`, for example, lists only some. */
   readonly isWhole: boolean;
-  /** By store and role, without an object a Region. */
+  /** The stores and roles of the peers as columns, without an object for each Region. */
   readonly columns: RegionColumns;
-  /** In the order of the dump. */
+  /** Yields all Regions in the order of the dump. */
   readonly all: () => Generator<Region, void, undefined>;
   readonly find: (id: number) => Region | undefined;
-  /** By its place in the dump. */
+  /** Returns the Region at an index in the dump. */
   readonly at: (row: number) => Region | undefined;
 }
 
@@ -41,13 +41,13 @@ const voterStores = remembered(({ stores, roles }: RunningRegions): readonly num
   return [...ids].sort((a, b) => a - b);
 });
 
-/** PD's id of a store that has left the cluster, or that the dump of the stores lacks. */
+/** A store that has left the cluster, or that the dump of the stores lacks, with its id in PD. */
 export interface RemovedStore {
   readonly id: number;
   readonly isTombstone: boolean;
 }
 
-/** The removed stores on which Regions still have voters, as after an unsafe recovery that did not finish. */
+/** Returns the removed stores on which Regions still have voters, as after an unfinished unsafe recovery. */
 export function removedVoterStores({
   regions,
   stores = [],

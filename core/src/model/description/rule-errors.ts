@@ -1,4 +1,4 @@
-/** Why PD refuses rules, in a few words. */
+/** Words the reasons for which PD refuses placement rules. */
 import { type Template, tr } from '../../base/messages/message';
 import type { RuleErrorCode } from '../../engines/placement/rules/rule-error';
 

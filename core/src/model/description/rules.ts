@@ -1,4 +1,7 @@
-/** The placement rules that PD holds: its own, those of files or of a dump, those of policies and of TiFlash's replicas. */
+/**
+ * Builds the placement rules that PD holds: its defaults, and the rules from files, dumps, policies and TiFlash
+ * replicas.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
@@ -23,16 +26,19 @@ import type { TableAtHand } from './tables';
 import { globalPolicy, undefinedPolicies } from './tables';
 
 export interface RulesAt {
-  /** Nothing where placement rules are off. */
+  /** The rules. Undefined if placement rules are switched off. */
   readonly set: RuleSet | undefined;
   readonly assumptions: readonly Message[];
 }
 
-/** TiDB's group for a table with a policy. Source: pingcap/tidb pkg/ddl/placement/bundle.go. */
+/** The prefix of TiDB's rule group for a table with a policy. Source: pingcap/tidb pkg/ddl/placement/bundle.go. */
 export const policyPrefix = 'TiDB_DDL_';
 const policyIndex = 40;
 
-/** `stores`: those that PD would match a bundle's rules against; none where their labels are not known. */
+/**
+ * Returns the cluster's rules. PD would match a bundle's rules against `stores`, which is empty if their labels are
+ * unknown.
+ */
 export function rulesOf(
   cluster: Cluster,
   tables: readonly TableAtHand[],
@@ -47,13 +53,14 @@ export function rulesOf(
   }
   const dumped = ruleFiles.filter(({ isDump }) => isDump === true);
   const builder = new Builder(config);
-  // A dump has all that PD holds, policies and TiFlash's rules with it.
+  // A dump has all rules that PD holds, including those of policies and TiFlash.
   if (dumped.length > 0) {
     builder.load(dumped.flatMap(changesOf), dumped[0]?.path ?? '');
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    // PD takes a bundle whole or not at all. A plain list is what it prints of the rules that it holds already.
+    // PD accepts or refuses a bundle as a whole. A plain list is PD's output of rules that it already holds, so it
+    // need not match.
     const matched = file.shape === 'rules' ? [] : stores;
     if (builder.load(changesOf(file), file.path, matched))
       builder.assume(messages.rulesFile, { path: file.path });
@@ -73,7 +80,7 @@ export function rulesOf(
   return builder.answer([message(messages.rulesDefault)]);
 }
 
-/** TiDB's rules for the tables of a policy: they override what stands before them. */
+/** Returns TiDB's rules for the tables of a policy. They override the groups with a lower index. */
 function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAtHand[]): RuleBundle {
   const id = `${policyPrefix}${name}`;
   return {
@@ -82,7 +89,7 @@ function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAt
     override: true,
     rules: tables.flatMap((table, at) =>
       rules.map(({ rule }) => {
-        // A group has each id once.
+        // Rule ids must be unique within a group.
         const own = at === 0 ? rule.id : `${rule.id}/${table.name}`;
         return { ...rule, ...tableRange(table.id), id: own, groupId: id };
       }),
@@ -90,7 +97,10 @@ function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAt
   };
 }
 
-/** It overrides PD's own rules, and gives way to those of tables. Source: pingcap/tidb pkg/ddl/placement/bundle.go, RebuildForRange. */
+/**
+ * Returns the bundle of the global policy. It overrides PD's own rules, and the rules of tables override it. Source:
+ * pingcap/tidb pkg/ddl/placement/bundle.go, RebuildForRange.
+ */
 function globalBundle({ rules }: PlacementPolicy): RuleBundle {
   const id = 'TiDB_GLOBAL';
   return {
@@ -101,7 +111,10 @@ function globalBundle({ rules }: PlacementPolicy): RuleBundle {
   };
 }
 
-/** A dump, and a list of bundles, is all there is; a list of rules and one bundle stand beside what is there. */
+/**
+ * Returns the changes that load a file. A dump or a list of bundles replaces all rules; a list of rules or one bundle
+ * is added to them.
+ */
 function changesOf(file: RuleFile): readonly RuleChange[] {
   const rules = file.rules.map(({ rule }) => rule);
   const groups = file.groups.map(({ group }) => group);
@@ -127,14 +140,14 @@ function bundlesOf(rules: readonly Rule[], groups: readonly RuleGroup[]): readon
   }));
 }
 
-/** What TiDB makes of its groups, where a list of rules does not say it. */
+/** Returns the group as TiDB would define it, for a list of rules that does not define its groups. */
 function usualGroup(id: string): RuleGroup {
   if (id === tiflashGroup.id) return tiflashGroup;
   const isPolicy = id.startsWith(policyPrefix);
   return { id, index: isPolicy ? policyIndex : 0, override: isPolicy };
 }
 
-/** Takes changes one after the other; what PD would refuse is left out, and said. */
+/** Applies rule changes in order. A change that PD would refuse is skipped and recorded as an assumption. */
 class Builder {
   private set: RuleSet | undefined;
   private readonly assumptions: Message[] = [];
@@ -147,7 +160,10 @@ class Builder {
     this.context = { keyType: config.keyType, maxReplicas, stores: [] };
   }
 
-  /** Without `stores` a rule need not match any: one that PD holds may have matched a store that is gone. */
+  /**
+   * Applies the changes, or returns false. Without `stores`, a rule need not match any store: a rule that PD holds
+   * may have matched a removed one.
+   */
   load(changes: readonly RuleChange[], path: string, stores: readonly Store[] = []): boolean {
     let set = this.set;
     for (const change of changes) {
@@ -163,7 +179,10 @@ class Builder {
     return true;
   }
 
-  /** TiDB's rule has only the labels of its statement. Without a statement, PD's labels are assumed. */
+  /**
+   * Adds the rules for TiFlash replicas. TiDB's rule has only the labels of its SQL statement. Without a statement,
+   * PD's labels are assumed.
+   */
   loadTiflash(tables: readonly TableAtHand[]): void {
     if (tables.length === 0) return;
     const steps = tables.map(({ id, tiflash, tiflashLabels }): BatchStep => {

@@ -1,4 +1,4 @@
-/** What dumps and pasted output show of the nodes, to be drawn. */
+/** Collects what dumps and pasted output show of the nodes, for the drawing. */
 
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -14,7 +14,7 @@ const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
   Tombstone: 'gone',
 };
 
-/** The nodes that are not up, and the stores whose fill was measured. */
+/** Returns the nodes that are not up, and the stores whose fill was measured. */
 export function seenNodes(cluster: Cluster, { nodes }: Description): SeenNode[] {
   const { running, replication, instances } = cluster;
   const states = new Map(instances.map((one) => [one.id, shownStateOf(cluster, one)]));

@@ -1,4 +1,4 @@
-/** What is on the disk of each store. Every answer about space reads these records. */
+/** Records what is on the disk of each store. Every answer about space reads these records. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -9,7 +9,7 @@ import type { Node } from './nodes';
 
 /** One store's part of its disk. Stores that share a disk have equal parts of its size and of its other bytes. */
 export interface StoreDisk {
-  /** 0 where no file gives it. */
+  /** The store's part of the disk's size. 0 if no file gives it. */
   readonly sizeBytes: number;
   /** The store's own data. */
   readonly ownBytes: number;
@@ -17,9 +17,9 @@ export interface StoreDisk {
   readonly otherBytes: number;
   /** The part of `otherBytes` that grows with the queries. */
   readonly growingBytes: number;
-  /** A dump has measured these figures. */
+  /** True if a dump has measured these figures. */
   readonly isMeasured: boolean;
-  /** A dump shows less free space than TiKV keeps in reserve. Such a store accepts no Raft entries. */
+  /** True if a dump shows less free space than TiKV keeps in reserve. Such a store accepts no Raft entries. */
   readonly refusesWrites: boolean;
 }
 
@@ -33,7 +33,7 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
     for (const { node, store, hasPdId } of sharing) {
       const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
       const measured = (store.capacityBytes - store.availableBytes - dataBytes) / sharing.length;
-      // An assumed fill is that of the whole disk, so it includes the other processes.
+      // An assumed fill covers the whole disk, so it includes the other processes.
       const planned = isMeasured || data.isAssumed ? undefined : neighbours.get(node.id);
       disks.set(node.id, {
         sizeBytes: store.capacityBytes / sharing.length,

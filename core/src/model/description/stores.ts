@@ -1,4 +1,4 @@
-/** The stores of a cluster as PD's decisions see them. */
+/** Describes the stores of a cluster in the form that PD's decisions need. */
 
 import { type Message, message } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -19,13 +19,13 @@ import { evictedAsSlow } from './settings/schedulers';
 export interface DescribedStore {
   readonly node: Node;
   readonly store: Store;
-  /** Stores with one number share a disk. */
+  /** A number for the disk. Stores with the same number share a disk. */
   readonly disk: number;
-  /** The worst that a dump or other output shows. */
+  /** The worst state that a dump or other output shows. */
   readonly state: RunningStoreState;
-  /** The id is PD's; without a dump that has the store it is made up. */
+  /** True if the id is PD's. Without a dump that lists the store, the id is generated. */
   readonly hasPdId: boolean;
-  /** The files have it; another is known to PD alone. */
+  /** True if the files list the store. Otherwise only PD has it. */
   readonly isListed: boolean;
 }
 
@@ -35,27 +35,27 @@ export interface StoresAt {
   readonly assumptions: readonly Message[];
 }
 
-/** What stores are described by, besides the cluster as it runs. */
+/** The inputs for describing stores, besides the running cluster. */
 export interface StoresFrom {
   readonly nodes: readonly Node[];
   readonly data: Data;
-  /** Copies of a Region on TiKV. */
+  /** The number of copies of a Region on TiKV. */
   readonly copies: number;
   readonly maxStoreDownMs: number;
   readonly splitBytes: number;
   readonly schedulers: readonly RunningScheduler[];
 }
 
-/** The moment of a cluster without heartbeats: late enough for any store to have been silent for days. */
+/** The current time for a cluster without heartbeats. It is late enough for any store to have been silent for days. */
 const someMomentMs = 1_000_000_000;
 const mib = 1024 ** 2;
 
-/** Compute Nodes hold no Regions, and PD knows none. */
+/** Returns true for TiKV and TiFlash, except Compute Nodes, which hold no Regions and are not stores in PD. */
 export function holdsRegions({ role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>): boolean {
   return role === 'tikv' || (role === 'tiflash' && tiflashMode !== 'compute');
 }
 
-/** As PD holds them: TiFlash adds the one by which it is told from TiKV. */
+/** Returns a store's labels as PD holds them. TiFlash adds the label `engine`, which distinguishes it from TiKV. */
 export function storeLabels(instance: Instance, running?: RunningStore): readonly StoreLabel[] {
   const labels = running?.labels ?? instance.labels;
   const plain = labels.map(({ key, value }) => ({ key, value }));
@@ -63,7 +63,7 @@ export function storeLabels(instance: Instance, running?: RunningStore): readonl
   return instance.role === 'tiflash' && !isMarked ? [{ key: 'engine', value: 'tiflash' }, ...plain] : plain;
 }
 
-/** The keys for which a PD of that version refuses a store with these labels, under `strictly-match-label`. */
+/** Returns the keys for which a PD of that version refuses a store with these labels, under `strictly-match-label`. */
 export function refusedLabelKeys(
   { role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>,
   labels: readonly StoreLabel[],
@@ -77,7 +77,10 @@ export function refusedLabelKeys(
   return [...new Set(strictMismatches([...labels, ...own], levels, version))];
 }
 
-/** The stores with nothing but their labels. None where a part of the cluster is missing, or a Pod gets its labels from a Node. */
+/**
+ * Returns stores that have only labels. Empty if a part of the cluster is missing, or a Pod's labels come from an
+ * unknown Node.
+ */
 export function labelledStores({ instances, running, fragment }: Cluster): readonly Store[] {
   const stores = instances.filter(holdsRegions);
   if (fragment || stores.some((one) => one.host === undefined && !running?.storeOf.has(one))) return [];
@@ -148,7 +151,7 @@ export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
   };
 }
 
-/** TiDB Operator copies the labels of its Kubernetes Node to a store, so that a Pod's host is one of its own. */
+/** Adds a host label to a Pod's store, because TiDB Operator copies the labels of the Pod's Node to the store. */
 function withHost(
   labels: readonly StoreLabel[],
   node: Node,
@@ -160,7 +163,7 @@ function withHost(
   return [...labels, { key: finest, value: node.machine }];
 }
 
-/** PD's ids; what it does not know yet gets the next ones. */
+/** Returns PD's id for each store. A store that PD does not have yet takes the next free id. */
 function idsOf(
   instances: readonly Instance[],
   runningOf: (instance: Instance) => RunningStore | undefined,
@@ -170,7 +173,7 @@ function idsOf(
   return known.map((id) => id ?? ++next);
 }
 
-/** What each TiKV store holds where all hold the same. */
+/** What each TiKV store holds if all hold the same amount. */
 interface Fill {
   readonly usedBytes: number;
   readonly regions: number;
@@ -190,7 +193,7 @@ export function plannedFill(
   };
 }
 
-/** The figures of a store that holds `fill`, on a disk that `sharing` stores share. */
+/** Returns the figures of a store that holds `fill`, on a disk that `sharing` stores share. */
 export function filled(capacityBytes: number, fill: Fill | undefined, sharing: number): Partial<Store> {
   const { usedBytes = 0, regions = 0, leaders = 0 } = fill ?? {};
   const used = capacityBytes === 0 ? usedBytes : Math.min(usedBytes, capacityBytes / sharing);
@@ -241,13 +244,16 @@ const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
   Tombstone: 'Removed',
 };
 
-/** A store that leaves may be down as well. */
+/** Returns PD's node state for a store. A leaving store may also be down. */
 function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
   if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
   return running.status.nodeState ?? nodeStates[running.state];
 }
 
-/** What PD said of the store when the dump was made outranks what the heartbeats of others make of its own. */
+/**
+ * Returns how long a store has been silent. The time since its heartbeat is clamped to the range that its dumped
+ * state implies.
+ */
 function silentMs(
   state: RunningStoreState,
   heartbeatMs: number | undefined,

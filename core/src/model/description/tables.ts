@@ -1,4 +1,4 @@
-/** Tables of which something is known that decides where their copies go: a policy, or TiFlash replicas. */
+/** Lists the tables with the facts that decide where their copies are placed: a policy, or TiFlash replicas. */
 import { type Message, message } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy } from '../../input/cluster/placement';
@@ -7,22 +7,25 @@ import { messages } from './messages';
 import { statedReplicas, type TiflashSetting, tiflashSettingOf } from './tiflash/replicas';
 
 export interface TableAtHand extends TiflashSetting {
-  /** Made up: only the name is known. */
+  /** A generated id, because only the table's name is known. */
   readonly id: number;
   readonly name: string;
   readonly policy?: PlacementPolicy;
-  /** Rows and indexes, one copy before compression; undefined where the plan does not tell. */
+  /** The size of one copy of rows and indexes, before compression. Undefined if the plan does not give it. */
   readonly bytes?: number;
-  /** No file attaches the policy to a table: it is taken to have one. */
+  /** True if no file attaches the policy to a table, so this table is assumed. */
   readonly isAssumed: boolean;
-  /** A statement sets its TiFlash replicas, and the plan does not list it. */
+  /** True if a SQL statement sets the table's TiFlash replicas, and the plan does not list the table. */
   readonly isUnlisted?: boolean;
 }
 
-/** The plan's tables come first, in their order. */
+/** The first generated id. The plan's tables are numbered first, in their order. */
 export const firstTableId = 1_000_000;
 
-/** All tables of the plan, and those that SQL files name besides. `bytesOf` tells what a table of the plan holds. */
+/**
+ * Returns all tables of the plan, then those that only SQL files name. `bytesOf` returns the size of a table of the
+ * plan.
+ */
 export function tablesOf(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -61,13 +64,13 @@ export function tablesOf(
   });
 }
 
-/** States that the tables which only a statement names are left out of TiFlash's size. */
+/** Returns the assumption that tables which only a SQL statement names are left out of TiFlash's size. */
 export function unlistedAssumption(tables: readonly TableAtHand[]): Message[] {
   const [first, ...more] = tables.filter(({ isUnlisted, tiflash }) => isUnlisted && tiflash > 0);
   return first ? [message(messages.tiflashUnlisted, { name: first.name, count: more.length + 1 })] : [];
 }
 
-/** The policies that tables, partitions or ranges have in the end, and that no file defines. */
+/** Returns the policies that tables, partitions or ranges use after all statements, and that no file defines. */
 export function undefinedPolicies({ placement }: Cluster): readonly string[] {
   if (placement === undefined || placement.ruleFiles.some(({ isDump }) => isDump)) return [];
   const last = new Map(
@@ -82,12 +85,12 @@ export function undefinedPolicies({ placement }: Cluster): readonly string[] {
   );
 }
 
-/** Names may have their database in front. */
+/** Returns a table's name for comparison: in lower case, and without its database. */
 function keyOf(name: string): string {
   return name.toLowerCase().split('.').at(-1) ?? '';
 }
 
-/** The policy that the last `ALTER RANGE global` gives to all data without one of its own. */
+/** Returns the policy that the last `ALTER RANGE global` gives to all data without its own policy. */
 export function globalPolicy({ placement }: Cluster): PlacementPolicy | undefined {
   const last = placement?.attachments.findLast(
     ({ target }) => target?.kind === 'RANGE' && target.name.toLowerCase() === 'global',

@@ -1,4 +1,4 @@
-/** What each instance puts on its disk, and TiFlash into its bucket. */
+/** Computes the parts that each instance stores on its disk, and that TiFlash stores in its bucket. */
 
 import { cached } from '../../../base/collections/maps';
 import { type Template, tr } from '../../../base/messages/message';
@@ -18,7 +18,10 @@ import { hasWorkload } from '../../sizing/subject';
 
 const noRoom: Room = { held: 0, repair: 0 };
 
-/** Reads the parts of an instance in `month`. Alike instances get the same list. It is empty where the need is not known. */
+/**
+ * Returns a function that lists the parts of an instance in `month`. Equal instances share one list. The list is
+ * empty if the need is unknown.
+ */
 export function partsReader(
   cluster: Description,
   month: number,
@@ -58,7 +61,7 @@ const formulas = {
   tiflash: { all: 'tiflash_storage', data: 'tiflash_live_data', old: 'tiflash_old_versions' },
 } as const;
 
-/** The judge's load on the disk of one store, in parts. Nothing where the amount of data is not known. */
+/** Returns the parts of one store's disk, as the capacity judge loads it. Empty if the amount of data is unknown. */
 function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash', room: Room): DiskPart[] {
   const work = diskWorkOf(demand, component);
   if (work === undefined) return [];
@@ -79,7 +82,7 @@ function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash'
   ];
 }
 
-/** Every replica has files of its own in S3. */
+/** Returns the parts of TiFlash's bucket. Every replica has its own files in S3. */
 export function bucketParts(demand: Demand, month: number): DiskPart[] {
   const { data, old } = formulas.tiflash;
   return [

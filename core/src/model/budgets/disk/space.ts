@@ -1,4 +1,4 @@
-/** The space budget of each disk, and of TiFlash's bucket on S3. */
+/** Computes the space budget of each disk, and of TiFlash's bucket on S3. */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -22,7 +22,7 @@ import { bucketParts, partsReader } from './instance-parts';
 
 export interface SpaceBudget extends OwnBudget {
   readonly parts: readonly (DiskPart & { readonly of?: string })[];
-  /** The smallest disk that would do, with its reserve and with room for a repair. Bytes; 0 where the need is not known. */
+  /** The smallest sufficient disk in bytes, including its reserve and room for a repair. 0 if the need is unknown. */
   readonly leastBytes: number;
 }
 
@@ -34,11 +34,11 @@ const titles = {
 
 const byMonth = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
 
-/** In `month`: the disks in the order of the file, then the bucket. */
+/** Returns the space budgets in `month`: the disks in file order, then the bucket. */
 export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
   return cached(byMonth(cluster), month, () => {
     const partsOf = partsReader(cluster, month);
-    // Most disks have one instance, and a thousand of them are of a few kinds.
+    // Most disks have one instance, and a large cluster has only a few kinds of them, so their budgets are cached.
     const alone = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const make = () => diskBudget(cluster, disk, partsOf);
@@ -55,14 +55,14 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
   });
 }
 
-/** The budget of another disk of the same size, whose only instance has the same parts. */
+/** Copies a budget for another disk of the same size, whose only instance has the same parts. */
 function copyFor(model: SpaceBudget, { instances }: Disk): SpaceBudget {
   const { id } = instances[0];
   const parts = model.parts.map((part) => (part.of === undefined ? part : { ...part, of: id }));
   return { ...model, scope: id, instances, parts };
 }
 
-/** Bytes of the smallest disk that holds what any one node of the role writes in `month`. For roles that hold no Regions. */
+/** Returns the smallest disk, in bytes, that fits any node of the role in `month`. Only for roles that hold no Regions. */
 export function leastDiskOf(cluster: Description, role: Role, month: number): number {
   const partsOf = partsReader(cluster, month);
   const own = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
@@ -79,19 +79,19 @@ function diskBudget(
   const measured = instances
     .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
     .filter(({ isMeasured }) => isMeasured);
-  // A dump has measured what the other processes take, so their estimates are left out.
+  // A dump has measured what the other processes use, so their estimates are left out.
   const all: SpaceBudget['parts'] = [
     ...(measured.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
       partsOf(instance).map((part) => ({ of: instance.id, ...part })),
     ),
     ...otherPart(sheet, sum(measured.map(({ otherBytes }) => otherBytes))),
   ];
-  // The text counts only its own factors.
+  // The `textbook` profile counts only the factors of the capacity-planning text, which has no repair.
   const taken = all.filter(({ name }) => !isTextbook || name !== 'repair');
   const stores = instances.filter(holdsRegions);
   if (isTextbook && all.length === 0 && stores.every(({ tiflashMode }) => tiflashMode === 'write')) return [];
   const isKnown = all.length > 0 && stores.every((store) => partsOf(store).length > 0);
-  // Only the disks of stores have a line beyond which PD places nothing.
+  // Only the disks of stores have a threshold above which PD places no more data.
   const usable = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
   const hasReserve = isKnown && stores.length > 0 && (totalBytes !== undefined || usable > 0);
   const parts = hasReserve ? [...taken, reserveOf(sheet, usable, totalBytes, taken)] : taken;
@@ -125,7 +125,7 @@ function otherPart(sheet: Sheet, value: number): DiskPart[] {
     : [];
 }
 
-/** The headroom. Of an unknown disk, that of the smallest one which holds the other parts. */
+/** Returns the headroom as a part. For a disk of unknown size, uses the smallest disk that holds the other parts. */
 function reserveOf(
   sheet: Sheet,
   usable: number,
@@ -150,7 +150,10 @@ function reserveOf(
   };
 }
 
-/** All Write Nodes of a cluster must name one bucket, so the first stands for all. It has no size to exceed. */
+/**
+ * Returns the budget of the bucket, which has no size limit. All Write Nodes must name the same bucket, so the first
+ * name is used.
+ */
 function buckets({ demand }: Description, month: number): SpaceBudget[] {
   const { cluster } = demand.subject;
   const instances = instancesOf(cluster, 'tiflash-write');

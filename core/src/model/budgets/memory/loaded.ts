@@ -1,4 +1,4 @@
-/** The memory budgets under the plan's workload. */
+/** Computes the memory budgets under the plan's workload. */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -14,12 +14,12 @@ import { type MemoryLoad, memoryLoadsByComponent } from '../../sizing/memory/loa
 import { type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 
-/** Puts its loads on the process of one node. */
+/** A function that adds the loads of one node to its idle process. */
 type Loader = (id: string, idle: ProcessNeeds) => ProcessNeeds;
 
 const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
 
-/** The memory budget of each machine and Pod with all nodes up, `month` months from now, in the order of the file. */
+/** Returns the memory budget of each machine and Pod with all nodes up, `month` months from now, in file order. */
 export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
   return cached(byMonth(described), month, () => {
     const { subject } = described.demand;
@@ -37,7 +37,10 @@ export function memoryBudgetsOf(described: Description, month: number): readonly
   });
 }
 
-/** Gives each node the part of each load that the judge gives it. All `loads` are of one component. */
+/**
+ * Returns a loader that gives each node its share of each load, as the capacity judge divides it. All `loads` belong
+ * to one component.
+ */
 function loaderOf(described: Description, loads: readonly MemoryLoad[], month: number): Loader {
   const { demand } = described;
   const { sheet, growing, works } = demand;
@@ -51,7 +54,7 @@ function loaderOf(described: Description, loads: readonly MemoryLoad[], month: n
       nodeParts(placedFleetOf(described), demand, { ...work, copied }, month),
     );
     const source = tr('this node’s part of {count} in month {month}', { count, month });
-    // The last digits of a part are noise, which would tell equal nodes apart.
+    // Round off the floating-point noise, which would make equal nodes look different.
     const partOf = (id: string) => Number(((parts.get(id) ?? 0) * factor).toPrecision(10));
     const given = (id: string) =>
       value(

@@ -13,14 +13,14 @@ import { neededOf } from '../../sizing/own-budget';
 import { memoryBudgetsOf } from './loaded';
 
 export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> {
-  /** The value in the plan. */
+  /** The position of the value in the plan. */
   readonly at: Place | undefined;
-  /** The most memory that a process of this role sees. Undefined unless it is known for all. */
+  /** The largest memory available to a process of this role. Undefined unless it is known for all of them. */
   readonly seenBytes: number | undefined;
-  /** It is above the range, and so high that the process could run out of memory. */
+  /** True if the use is above the expected range, and so high that the process could run out of memory. */
   readonly isRisk: boolean;
   readonly sentence: Message;
-  /** The largest part with its setting, and the peaks that come on top. */
+  /** Sentences on the largest part and its setting, and on the peaks that can be added to it. */
   readonly details: readonly Message[];
 }
 
@@ -73,13 +73,13 @@ const limitSettings: Partial<Record<MemoryRole, string>> = {
   tiflash: 'profiles.default.max_memory_usage_for_all_queries',
 };
 
-/** Lowering a part that is less than this share of the observed memory would hardly show. */
+/** The smallest part worth lowering, as a fraction of the observed memory. */
 const leastPartShare = 0.1;
 
-/** A process with less than this share of its memory can still double. */
+/** The fraction of its memory above which a process is at risk. Below it, the use can still double. */
 const riskShare = 0.5;
 
-/** Returns one comparison for each role that the plan has measured. It is made with the process that needs most today. */
+/** Returns one comparison for each role that the plan has measured, against the process that needs the most today. */
 export const observedMemory = remembered((cluster: Description): readonly ObservedMemory[] =>
   memoryRoles.flatMap((role) => {
     const observed = cluster.demand.subject.plan?.observed[`${role}Memory`];
@@ -120,7 +120,10 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
 
 const rough = (bytes: number) => printBytes(bytes, 'binary', 'rough');
 
-/** Returns the setting of the largest part. Where no such part explains much of what was observed, it returns the limit. */
+/**
+ * Returns the setting behind the largest part. If no part explains much of the observed use, returns the setting of
+ * the limit.
+ */
 function largestSetting(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, observedBytes: number) {
   const [largest] = Object.entries(settings[role])
     .map(([formula, setting]) => ({ setting, bytes: sheet.value(formula)?.mid ?? 0 }))
@@ -133,7 +136,7 @@ function largestSetting(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, o
   return setting === undefined ? undefined : { setting, sentence: message(messages.limit, { setting }) };
 }
 
-/** Returns what rare events add to the usual memory. Source of the import: TiDB documentation, tidb-global-sort. */
+/** Returns what rare events add to the usual memory. Source for the import: TiDB documentation, tidb-global-sort. */
 function peaksOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
   const bytesOf = (formula: string) => sheet.value(formula)?.mid ?? 0;
   const peak = (template: Template, bytes: number) =>

@@ -1,4 +1,7 @@
-/** The limit that the present nodes reach first, with all of them up or after a failure of the plan. */
+/**
+ * Finds the deciding limit: the one that the present nodes reach first, with all nodes up or after a failure in the
+ * plan.
+ */
 
 import { fewest } from '../../../base/collections/fewest';
 import type { Component } from '../../results/resource';
@@ -6,25 +9,25 @@ import { type Demand, knowsLoad } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 
-/** How far a limit is looked for, in months. */
+/** The number of months over which a limit is searched for. */
 export const monthsMost = 96;
 
-/** The nodes of one component, as the judge sees them. */
+/** The nodes of one component, as the capacity judge sees them. */
 export interface Judged {
   readonly component: Component;
-  /** As `judgedUsages` gives them. Those of other components may be among them. */
+  /** Returns the usages as `judgedUsages` does. The list may include other components. */
   readonly usages: (demand: Demand, outlook: Outlook) => readonly Shortfall[];
 }
 
 export interface Deciding<One extends Judged = Judged> {
   readonly judged: One;
-  /** In `month`, or else today. */
+  /** The usage in `month`, or today if `month` is null. */
   readonly usage: Shortfall;
-  /** The first month beyond the limit. */
+  /** The first month beyond the limit, or null if the limit is not reached. */
   readonly month: number | null;
 }
 
-/** Undefined where no load is known. */
+/** Returns the limit that is reached first, or undefined if no load is known. */
 export function decidingOf<One extends Judged>(
   all: readonly One[],
   demand: Demand,
@@ -39,14 +42,14 @@ export function decidingOf<One extends Judged>(
     )[0];
 }
 
-/** The share of a resource in use, after the failure that makes it highest. */
+/** Returns the fraction of a resource in use, after the failure that makes it highest. */
 export function useOf(
   { usages }: Judged,
   { component, resource }: Shortfall,
   demand: Demand,
   outlook: Outlook,
 ): number {
-  // Where the copies are depends on how full the disks are.
+  // Keep the disk space, because the placement of the copies depends on how full the disks are.
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
   const own = usages({ ...demand, works }, outlook).filter(
     (one) => one.component === component && one.resource === resource,
@@ -54,12 +57,15 @@ export function useOf(
   return closest(own)?.scalable ?? 0;
 }
 
-/** Whether the plan says that the data or the queries grow. */
+/** Returns true if the plan says that the data or the queries grow. */
 export function grows({ subject: { plan } }: Demand): boolean {
   return (plan?.workload.growth ?? plan?.workload.qpsGrowth) !== undefined;
 }
 
-/** Such disks may be full long before any other limit is reached. */
+/**
+ * Returns true if the data is known and TiKV's disks are not. Such disks may fill long before any other limit is
+ * reached.
+ */
 export function hasUnknownDisks({ subject: { workload, shapes } }: Demand): boolean {
   return workload.knowsData && shapes.tikv.diskBytes === undefined;
 }
@@ -69,14 +75,15 @@ function firstOf<One extends Judged>(judged: One, demand: Demand): Deciding<One>
     judged.usages(demand, { month, end: 'mid' }).filter(({ component }) => component === judged.component);
   const month =
     fewest((tried) => usagesIn(tried).some(needsNodes), 0, grows(demand) ? monthsMost : 0) ?? null;
-  // Caches fill whatever memory there is, and a guess is near to nothing: both count only beyond their limits.
+  // Memory and guessed capacities count only beyond their limits: caches fill any memory, and being near a guess
+  // means nothing.
   const usage = closest(
     usagesIn(month ?? 0).filter((one) => needsNodes(one) || (one.resource !== 'memory' && !one.isAssumed)),
   );
   return usage && { judged, usage, month };
 }
 
-/** The usage that is nearest to its limit, or furthest beyond it. Of equal ones the first. */
+/** Returns the usage that is highest relative to its limit. On a tie, the first wins. */
 function closest(usages: readonly Shortfall[]): Shortfall | undefined {
   const most = Math.max(...usages.map(closeness).filter(Number.isFinite));
   return most > 0 ? usages.find((usage) => closeness(usage) === most) : undefined;

@@ -1,4 +1,4 @@
-/** The speed that TiKV's disks need, where no file says what they have. */
+/** Computes the speed that TiKV's disks need if no file gives their speed. */
 
 import { ordinarySsd } from '../../../base/facts/hardware';
 import type { Description } from '../../description/describe';
@@ -7,22 +7,25 @@ import { placedFleetOf } from '../assumed-domains';
 import { judgedUsages } from '../judge';
 
 export interface SpeedNeed {
-  /** The key of a disk in the plan. */
+  /** The key of this speed in a disk of the plan. */
   readonly key: 'bandwidth' | 'iops';
-  /** Bytes or operations a second of the busiest store, with the usual reserve and after the worst failure of the plan. */
+  /**
+   * The bytes or operations a second that the busiest store needs after the plan's worst failure, with the usual
+   * reserve.
+   */
   readonly needed: number;
-  /** The share of an ordinary SSD that this store takes with all nodes up. */
+  /** The fraction of an ordinary SSD that the busiest store uses with all nodes up. */
   readonly ordinaryUse: number;
 }
 
-/** Empty where the plan gives both speeds, or no load. */
+/** Returns the speeds that are needed and unknown. Empty if the plan gives both speeds, or gives no load. */
 export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   const { demand } = cluster;
   const unknown = diskSpeedWorks(demand, ordinarySsd).filter(
     ({ resource }) => !demand.works.some((one) => one.component === 'tikv' && one.resource === resource),
   );
   if (unknown.length === 0) return [];
-  // Where the copies are depends on how full the disks are.
+  // Keep the disk space, because the placement of the copies depends on how full the disks are.
   const works = [...unknown, ...demand.works.filter(({ resource }) => resource === 'disk-space')];
   const usages = judgedUsages(placedFleetOf(cluster), { ...demand, works }, { month, end: 'mid' });
   return unknown.flatMap(({ resource, usual = 0, limit }) => {

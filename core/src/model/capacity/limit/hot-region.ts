@@ -1,4 +1,7 @@
-/** The last Region of a table whose keys rise takes all its inserts. No number of stores shares them out. */
+/**
+ * Models the hot Region: if a table's keys increase, its last Region receives all inserts, whatever the number of
+ * stores.
+ */
 
 import { sum } from '../../../base/collections/sum';
 import { monthMs } from '../../../base/units/print';
@@ -13,20 +16,23 @@ export interface HotRegion {
   readonly table: SizedTable;
   /** Inserts a second. */
   readonly rows: number;
-  /** Rows a second that the Region takes, by the middle of the range and by its upper end. */
+  /** The rows a second that the Region can take: the middle estimate, and the high estimate. */
   readonly ceiling: number;
   readonly ceilingMost: number;
 }
 
-/** Bytes a second that one Region takes in entries of this size. Infinite where the formulas have no ceiling. */
+/**
+ * Returns the bytes a second that one Region can take in entries of this size, or infinity if the formulas have no
+ * ceiling.
+ */
 export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid'): number {
   const most = (name: string) => sheet.value(name)?.[end] ?? Number.POSITIVE_INFINITY;
   return Math.min(most('hot_region_bytes'), most('hot_region_rows') * entryBytes);
 }
 
 /**
- * Returns the Region that is nearest to its ceiling in that month. Each table is written as much as it has of the data.
- * `insertShare` replaces the plan's share of inserts among the writes.
+ * Returns the Region that is nearest to its ceiling in `month`. Writes are divided among the tables in proportion to
+ * their size. `insertShare` overrides the plan's share of inserts among the writes.
  */
 export function hotRegionOf(
   { subject, sheet, growing }: Demand,
@@ -57,7 +63,7 @@ export function hotRegionOf(
     .reduce((a, b) => (b.rows / b.ceiling > a.rows / a.ceiling ? b : a));
 }
 
-/** The share of its store's cores that the leader of that Region takes. */
+/** Returns the fraction of its store's cores that the leader of the hot Region uses. */
 export function hotLeaderUse(demand: Demand, month: number, insertShare?: number): number {
   const mid = (name: string) => demand.sheet.value(name)?.mid ?? 0;
   const rows = hotRegionOf(demand, month, insertShare)?.rows ?? 0;

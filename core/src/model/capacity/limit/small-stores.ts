@@ -1,4 +1,4 @@
-/** TiKV and TiFlash on less than the machine that TiDB's documentation asks for. */
+/** Finds the TiKV and TiFlash nodes on smaller machines than TiDB's documentation asks for. */
 
 import { advisedShapes, type NodeShape, testShapes } from '../../../base/facts/hardware';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
@@ -8,17 +8,17 @@ import { memoryOf } from '../../sizing/hardware';
 
 export interface SmallStore {
   readonly instance: Instance;
-  /** Its part of the machine; undefined where no file gives it. */
+  /** The store's part of its machine. Undefined if no file gives it. */
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;
-  /** It has less than even a test needs. */
+  /** True if the store is below even the minimum for tests. */
   readonly isBelowTests: boolean;
 }
 
-/** A Pod gets only what the system leaves of its Node, so this share of a machine counts as all of it. */
+/** The fraction of an advised machine that counts as enough, because a Pod has only what the system leaves of its Node. */
 const usableShare = 0.85;
 
-/** The stores below the least for production. Those below the least for tests come first. */
+/** Returns the stores below the minimum for production. Those below the minimum for tests come first. */
 export function smallStoresOf(cluster: Cluster): SmallStore[] {
   const stores = instancesOf(cluster, 'tikv');
   const [cores, memories] = [coresOf(stores), memoryOf(stores)];

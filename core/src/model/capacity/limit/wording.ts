@@ -1,4 +1,4 @@
-/** The deciding limit in words. */
+/** Words the deciding limit, which is the limit that the present nodes reach first. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -27,7 +27,7 @@ const sentences = {
 
 const counted = tr('month {month}');
 
-/** The limit as a result has it. `use` is today's share, and `when` the limit's month in the calendar. */
+/** Returns the limit as it appears in a result. `use` is today's fraction, and `when` is the limit's calendar month. */
 export function toDecidingLimit(
   { usage: { component, resource, failure, limit }, month }: Deciding,
   use: number,

@@ -1,17 +1,20 @@
 import { atLikelyPlace, type Node } from '../nodes';
 
-/** What fails together, as nodes. */
+/** Defines a failure domain as a list of the nodes that fail together. */
 export interface FailedDomain {
-  /** As the user wrote it, a path coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`; or `s3`. */
+  /** The path as the user wrote it, coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`, or `s3`. */
   readonly path: string;
   readonly nodes: readonly Node[];
-  /** Nodes that may stand here too, since nothing says where they stand. */
+  /** The nodes that may also be in this domain, because their location is unknown. */
   readonly perhaps: readonly Node[];
-  /** The same domain if machines are in the zones of their subnets. Absent where none of `perhaps` has such a guess. */
+  /** The same domain if machines are in the zones of their subnets. Absent if no node of `perhaps` has such a guess. */
   readonly likely?: FailedDomain;
 }
 
-/** Returns the field `likely` of a domain. `placeOf` says where a node stands to it, and is false for one that is elsewhere. */
+/**
+ * Returns the field `likely` of a domain. `placeOf` says whether a node is or may be inside, and returns false for a
+ * node elsewhere.
+ */
 export function bySubnet(
   { path, nodes, perhaps }: FailedDomain,
   placeOf: (node: Node) => 'inside' | 'perhaps' | false,

@@ -1,4 +1,4 @@
-/** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
+/** Resolves a failure expression, such as `zone=z1/host=h2,pd=pd-3`, to the nodes of a cluster. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { tr } from '../../../base/messages/message';
@@ -18,10 +18,10 @@ export interface Layout {
   readonly levels: readonly string[];
 }
 
-/** No TiFlash node reaches S3. Every node keeps running, and the contents of the bucket stay. */
+/** The failure in which no TiFlash node can reach S3. Every node keeps running, and the bucket keeps its contents. */
 export const bucketDomain: FailedDomain = { path: bucketPath, nodes: [], perhaps: [] };
 
-/** Kinds of domain that every cluster has, beside its location labels. */
+/** The kinds of domain that every cluster has, besides its location labels. */
 export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
 const messages = {
@@ -38,7 +38,7 @@ const messages = {
   noDomain: tr('This cluster has no {kind} “{value}”. Available: {known}.'),
 } as const;
 
-/** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */
+/** Resolves a comma-separated list of failure domains. A single label selects all nodes that have it, on whatever level. */
 export function resolveFailure(layout: Layout, expression: string): Result<readonly FailedDomain[]> {
   const parts = expression
     .split(',')
@@ -103,7 +103,7 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
   return { ok: true, result: [{ ...domain, ...bySubnet(domain, placeOf) }] };
 }
 
-/** Reads `host=ADDRESS` and `pod=NAME` as `machine=…`. A label of that name and value comes first. */
+/** Rewrites `host=ADDRESS` and `pod=NAME` as `machine=…`. A label with that name and value takes priority. */
 function asMachine(nodes: readonly Node[], step: Step): Step {
   const isPod = step.kind.toLowerCase() === 'pod' && nodes.some(({ address }) => address === undefined);
   if (!(isPod || isMachineLevel(step.kind)) || nodes.some((node) => isIn(node, step))) return step;
@@ -112,7 +112,7 @@ function asMachine(nodes: readonly Node[], step: Step): Step {
   return isLabel && !nodes.some((node) => isIn(node, machine)) ? step : machine;
 }
 
-/** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */
+/** Returns the paths of the domains with a name such as `us-east-1a`. Domains with the same nodes count as one. */
 function pathsNamed(layout: Layout, name: string): string[] {
   const byNodes = new Map<string, string>();
   for (const { path, nodes } of listDomains(layout)) {
@@ -132,7 +132,10 @@ function isIn(node: Node, { kind, value }: Step): boolean {
   return names.some((name) => name?.toLowerCase() === value.toLowerCase());
 }
 
-/** Nothing that is known of the node speaks against it. A machine of another address is none of the hosts that a label names. */
+/**
+ * Returns true if no known label of the node contradicts the path. A machine with another address is never a host
+ * that a label names.
+ */
 function mayStandIn(node: Node, steps: readonly Step[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
   if (steps.some(({ kind }) => isFixed(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
@@ -145,14 +148,14 @@ function isFixed(kind: string): boolean {
   return fixedKinds.some((fixed) => fixed === kind.toLowerCase());
 }
 
-/** One thing that can fail, and what falls with it. */
+/** One thing that can fail, with the nodes that fail with it. */
 export interface DomainChoice {
   readonly path: string;
   readonly level: string;
   readonly nodes: readonly Node[];
 }
 
-/** All single failure domains: those of the labels coarse to fine, machines, stores, PD members, TiDB servers. */
+/** Returns all single failure domains: those of the labels from coarse to fine, then machines, stores and servers. */
 export function listDomains(layout: Layout): DomainChoice[] {
   const { nodes, levels } = layout;
   const ofLevels = levelKeys(levels, whereabouts(nodes));
@@ -168,7 +171,10 @@ export function listDomains(layout: Layout): DomainChoice[] {
   return [...labelled, ...fixed];
 }
 
-/** All labels of stores that `location-labels` lacks. The stores that share a value of any of them can fail together. */
+/**
+ * Returns the label keys of stores that `location-labels` lacks. Stores that share a value of such a key can fail
+ * together.
+ */
 function unlistedKeys({ nodes, levels }: Layout): string[] {
   const known = new Set(levels.map((level) => level.toLowerCase()));
   const stores = nodes.filter(({ role }) => role === 'tikv');
@@ -178,13 +184,16 @@ function unlistedKeys({ nodes, levels }: Layout): string[] {
   return [...keys].filter(([lower]) => !known.has(lower) && lower !== 'engine').map(([, key]) => key);
 }
 
-/** `kind=value` of a path. */
+/** One `kind=value` segment of a path. */
 export interface Step {
   readonly kind: string;
   readonly value: string;
 }
 
-/** Label keys and values may hold slashes themselves (`topology.kubernetes.io/zone`): a step begins at a known kind. */
+/**
+ * Splits a path into steps. Keys and values may contain slashes (`topology.kubernetes.io/zone`), so a step begins at
+ * a known kind.
+ */
 function splitPath(path: string, kinds: readonly string[]): Step[] {
   const known = new Set(kinds.map((kind) => kind.toLowerCase()));
   const steps: Step[] = [];
@@ -244,7 +253,7 @@ function exampleOf({ nodes, levels }: Layout): string {
   return `machine=${store?.machineName ?? '10.0.0.1'}`;
 }
 
-/** A list that a person reads to the end: the first twelve, and how many more. */
+/** Formats a list for a message: the first twelve values, and the number of the rest. */
 function listed(values: readonly string[]): string {
   const shown = values.slice(0, 12).join(', ');
   return values.length > 12 ? `${shown}, … (+${values.length - 12})` : shown === '' ? '—' : shown;

@@ -1,4 +1,4 @@
-/** The failure domains of a cluster, level by level. `survive`, `simulate` and the editor's choices all come from here. */
+/** Lists the failure domains of a cluster, level by level, for `survive`, `simulate` and the editor's choices. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
@@ -11,13 +11,13 @@ import type { Whereabouts } from './whereabouts';
 /** TiKV and TiFlash stores, PD members, TiDB servers and TiProxy, as indexes into the lists of `Whereabouts`. */
 export type Members = { readonly [Kind in keyof Whereabouts]: readonly number[] };
 
-/** What fails together. */
+/** The nodes that fail together. */
 export interface FailureDomain extends Members {
-  /** Coarse to fine, `zone=z1/rack=r1`; `machine=10.0.0.1`; `store=10.0.0.1:20160`. */
+  /** The path from coarse to fine, such as `zone=z1/rack=r1`, `machine=10.0.0.1` or `store=10.0.0.1:20160`. */
   readonly path: string;
-  /** Those that may stand here too, since nothing says where they stand. */
+  /** The nodes that may also be in this domain, because their location is unknown. */
   readonly perhaps: Members;
-  /** The same domain if machines are in the zones of their subnets. Absent where none of `perhaps` has such a guess. */
+  /** The same domain if machines are in the zones of their subnets. Absent if no node of `perhaps` has such a guess. */
   readonly likely?: FailureDomain;
 }
 
@@ -25,9 +25,9 @@ export interface FailureLevel {
   /** A label's key, `machine` or `store`. */
   readonly level: string;
   readonly domains: readonly FailureDomain[];
-  /** Each domain is one machine. */
+  /** True if each domain is one machine. */
   readonly isMachine: boolean;
-  /** No file tells which Pods share a Node: each counts as a machine of its own. */
+  /** True if no file says which Pods share a Node, so each Pod counts as its own machine. */
   readonly ofPods?: boolean;
 }
 
@@ -40,8 +40,9 @@ function nobodyYet(): Found {
 }
 
 /**
- * The levels on which a cluster can lose a domain: its location labels, the stores' other labels that name a level, and
- * always the machines. A label whose domains are the machines stands for both. Stores are a level where a machine has several.
+ * Returns the levels on which a cluster can lose a domain: its location labels, the stores' other labels that name a
+ * level, and always the machines. A label whose domains are exactly the machines replaces the machine level. Stores
+ * are a level if a machine has several.
  */
 export const failureLevels = rememberedPair(levelsOf);
 
@@ -64,7 +65,10 @@ function levelsOf(locationLabels: readonly string[], where: Whereabouts): readon
   return levels;
 }
 
-/** For each level of labels, coarse to fine, the keys that name one of its domains. Its own key is the last. */
+/**
+ * Returns the keys that identify a domain on each level of labels, coarse to fine. The level's own key is last in its
+ * list.
+ */
 export function levelKeys(locationLabels: readonly string[], where: Whereabouts): string[][] {
   const rank = (key: string) => rankOf(key) ?? Number.POSITIVE_INFINITY;
   // Labels may be listed in the wrong order. A room still fails with all of its racks.
@@ -80,7 +84,7 @@ export function levelKeys(locationLabels: readonly string[], where: Whereabouts)
     (rank(key) < rank(level) || (rank(key) === rank(level) && standsIn(level, key, where)));
   const unlisted = unlistedLabels(locationLabels, where);
   for (const level of unlisted) {
-    // Values may repeat, as rack names do, so a domain's name includes all coarser labels.
+    // Values such as rack names may repeat, so a domain's name includes all coarser labels.
     const coarser = [...locationLabels, ...unlisted].filter((key) => isCoarser(key, level));
     const finer = levels.findIndex((known) => isCoarser(level, known.at(-1) ?? ''));
     levels.splice(finer < 0 ? levels.length : finer, 0, [...coarser.sort(byRank), level]);
@@ -92,7 +96,7 @@ function byRank(a: string, b: string): number {
   return (rankOf(a) ?? 0) - (rankOf(b) ?? 0);
 }
 
-/** Whether each domain of `inner` lies within one domain of `outer`, and some of those hold several. */
+/** Returns true if each domain of `inner` lies within one domain of `outer`, and some domain of `outer` contains several. */
 function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolean {
   const outers = new Map<string, Set<string>>();
   const all = new Set<string>();
@@ -105,7 +109,7 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
   return outers.size > all.size && [...outers.values()].every(({ size }) => size === 1);
 }
 
-/** The labels that every store has and that name a level, but that `location-labels` lacks. Coarse to fine. */
+/** Returns the labels that every store has and that name a level, but that `location-labels` lacks, coarse to fine. */
 export function unlistedLabels(locationLabels: readonly string[], { stores }: Whereabouts): string[] {
   const listed = new Set(locationLabels.map((key) => key.toLowerCase()));
   const [first] = stores;
@@ -120,13 +124,13 @@ export function unlistedLabels(locationLabels: readonly string[], { stores }: Wh
 
 /** The nodes of one domain of labels. */
 export interface LabelDomain {
-  /** `zone=z1/rack=r1`, spelled as by the first node. */
+  /** The path, such as `zone=z1/rack=r1`, in the spelling of the first node. */
   readonly path: string;
   readonly values: Values;
   readonly nodes: readonly Node[];
 }
 
-/** Groups the nodes that have a value for every key. Values compare without case, as in PD. */
+/** Groups the nodes that have a value for every key. As in PD, values are compared case-insensitively. */
 export function nodesByDomain(keys: readonly string[], nodes: readonly Node[]): LabelDomain[] {
   const located = nodes.filter((node) => !valuesOf(node, keys).includes(undefined));
   const groups = groupBy(located, (node) => JSON.stringify(valuesOf(node, keys)).toLowerCase());
@@ -143,7 +147,7 @@ function valuesOf(node: Node, keys: readonly string[]): Values {
 function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomain[] {
   const all = kinds.flatMap((kind) => where[kind]);
   const isHost = isMachineLevel(keys.at(-1) ?? '');
-  // A machine of another address is none of the hosts that a label names.
+  // A machine with another address is never a host that a label names.
   const unlocated = all
     .map((node) => ({ node, known: valuesOf(node, keys) }))
     .filter(({ node, known }) => known.includes(undefined) && !(isHost && node.address !== undefined));
@@ -172,14 +176,14 @@ export function toFailureDomain(
 
 type Values = readonly (string | undefined)[];
 
-/** Whether no known value contradicts the domain's. */
+/** Returns true if no known value contradicts the domain's values. */
 function mayBe(known: Values, domain: Values): boolean {
   return known.every((value, i) => value === undefined || value.toLowerCase() === domain[i]?.toLowerCase());
 }
 
 const nobody: Members = nobodyYet();
 
-/** All that can fail alone: the domains of the levels, every machine by its address, and each server. */
+/** Returns everything that can fail alone: the domains of the levels, every machine by its address, and each server. */
 export function loneDomains(
   levels: readonly FailureLevel[],
   where: Whereabouts,
@@ -199,7 +203,7 @@ const indexesOf = remembered(
     new Map(kinds.flatMap((kind) => where[kind].map((node, index) => [node, { kind, index }] as const))),
 );
 
-/** These nodes as ascending indexes. */
+/** Returns these nodes as ascending indexes. */
 export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Members {
   const members = nobodyYet();
   const indexes = indexesOf(where);
@@ -211,7 +215,7 @@ export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Member
   return members;
 }
 
-/** Returns the machines of `all`, by default of the roles that a verdict is about. */
+/** Returns one domain for each machine of `all`, which defaults to the nodes that a verdict is about. */
 function machineDomains(
   where: Whereabouts,
   all: readonly Node[] = kinds.flatMap((kind) => where[kind]),
@@ -224,14 +228,14 @@ function machineDomains(
   }));
 }
 
-/** A zone with one store may also have the nodes whose location is unknown. */
+/** Returns true if a domain above the machines may also contain nodes whose location is unknown. */
 function mayHoldMore(level: string, domains: readonly FailureDomain[]): boolean {
   return (
     !isMachineLevel(level) && domains.some(({ perhaps }) => kinds.some((kind) => perhaps[kind].length > 0))
   );
 }
 
-/** Each domain has the nodes of one machine, and each machine's stores are in one domain. */
+/** Returns true if each domain has the nodes of one machine, and each machine's stores are in one domain. */
 function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boolean {
   const seen = new Set<string>();
   for (const domain of domains) {
@@ -248,9 +252,7 @@ function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boo
   return domains.length > 0;
 }
 
-/**
- * The machines under the names that the label gives them; those that it does not name under their address.
- */
+/** Returns the machines as a level, named by the label. A machine without that label is named by its address. */
 function withMachines(
   level: FailureLevel,
   machines: readonly FailureDomain[],
@@ -273,7 +275,7 @@ function machineAt(domain: Members, where: Whereabouts): string | undefined {
   return kinds.flatMap((kind) => where[kind][domain[kind][0] ?? -1] ?? [])[0]?.machine;
 }
 
-/** Each TiKV store by itself. */
+/** Returns one domain for each TiKV store. */
 export function storeDomains({ stores }: Whereabouts): FailureDomain[] {
   return stores.map(({ id }, index) => ({
     ...nobody,

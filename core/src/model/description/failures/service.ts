@@ -7,14 +7,14 @@ import { membersAmong } from './levels';
 import type { Whereabouts } from './whereabouts';
 import { whereabouts } from './whereabouts';
 
-/** What fails for certain, and what may stand there too. */
+/** Decides whether PD, TiDB and TiProxy keep serving after failure domains are lost. */
 export interface Fallen extends Members {
   readonly perhaps: Members;
 }
 
 /**
- * Whether PD, TiDB and TiProxy go on when these domains fail. Who may stand in them is not taken to survive. `served`:
- * every Region keeps a quorum for certain.
+ * Returns the state of PD, TiDB and TiProxy after these domains fail. A node that may be in a failed domain does not
+ * count as a survivor. `served` is true if every Region certainly keeps a quorum.
  */
 export function serviceAfter(
   { nodes, demand }: Description,
@@ -49,7 +49,7 @@ function pdState({ all, left, unknown }: Counts, quorum: number): Service['pd'] 
 
 interface Counts {
   readonly all: number;
-  /** Left for certain, and perhaps. */
+  /** `left` counts the nodes that certainly survive, and `unknown` those that may. */
   readonly left: number;
   readonly unknown: number;
 }
@@ -62,7 +62,7 @@ function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fall
   return { all, left: all - gone.size - perhaps.size, unknown: perhaps.size };
 }
 
-/** What is left of PD, TiDB and TiFlash without these domains. */
+/** Returns what is left of PD, TiDB and TiFlash without these domains. */
 export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
   const where = whereabouts(cluster.nodes);
   const failed = domains.map((domain) => ({

@@ -1,4 +1,4 @@
-/** What TiKV keeps of its disk for the day on which it is full, and what it refuses from then on. */
+/** Models the disk space that TiKV reserves for a full disk, and the writes that it refuses once it reaches that reserve. */
 
 import { atLeast } from '../../../base/facts/versions';
 import { asScalar } from '../../../base/text/tree/walk';
@@ -10,24 +10,28 @@ import { findPath } from '../../../input/formats/keys';
 const usualBytes = 5 * 1024 ** 3;
 const leastShare = 0.05;
 
-/** Older versions write until the disk is full, and stop. */
+/**
+ * The first version that refuses writes on a nearly full disk. Older versions write until the disk is full, and then
+ * stop.
+ */
 const refusesSince = 'v5.2.0';
 
 export interface FullDisk {
   readonly reserveBytes: number;
-  /** Without it `DROP`, `TRUNCATE` and `DELETE` still go through. */
+  /** True if TiKV refuses all writes. Otherwise `DROP`, `TRUNCATE` and `DELETE` still succeed. */
   readonly isForAll: boolean;
 }
 
-/** Bytes. Nothing as long as TiKV takes every write. */
+/** A function that judges a disk by its bytes. It returns undefined as long as TiKV accepts every write. */
 export type DiskReserve = (disk: {
   readonly capacityBytes: number;
   readonly availableBytes: number;
 }) => FullDisk | undefined;
 
 /**
- * `storage.reserve-space`, and 5 % of the disk at the least; 0 switches it off. Source: tikv/tikv
- * components/server/src/common.rs, and check_normal_proposal_with_disk_full_opt of components/raftstore.
+ * Returns the reserve of a cluster: `storage.reserve-space`, but at least 5 % of the disk. A setting of 0 disables
+ * it. Source: tikv/tikv components/server/src/common.rs, and check_normal_proposal_with_disk_full_opt of
+ * components/raftstore.
  */
 export function diskReserveOf(cluster: Cluster): DiskReserve {
   const setting = componentMaps(cluster, 'tikv')

@@ -1,15 +1,15 @@
-/** What TiDB Operator does by itself for TiKV stores that stay away. */
+/** Models the automatic failover of TiDB Operator for TiKV stores that stay down. */
 
 import { asMap, asScalar } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 
-/** `maxFailoverCount` where the manifest does not say it. */
+/** The default of `maxFailoverCount`. */
 const usualPods = 3;
 
 /**
- * Pods that the operator adds, one for each store that PD has called Down for five minutes; 0 without it. Source: TiDB
- * Operator, Automatic Failover; the groups of version 2 have none.
+ * Returns the most Pods that the operator adds, one for each store that PD has shown as Down for five minutes.
+ * Returns 0 without failover, as for the groups of version 2. Source: TiDB Operator, Automatic Failover.
  */
 export function failoverPodsOf({ kind, root }: Cluster): number {
   if (kind !== 'tidbcluster') return 0;

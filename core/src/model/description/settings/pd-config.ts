@@ -1,6 +1,6 @@
 /**
- * PD's configuration as the engine takes it: persisted settings of a dump before those of the file, and for what neither
- * says the default of the cluster's version.
+ * Reads PD's configuration for the engine. A dump's persisted settings take priority over the file, and the fallback
+ * is the default of the cluster's version.
  */
 
 import { atLeast } from '../../../base/facts/versions';
@@ -29,7 +29,7 @@ const oneOf =
   (text) =>
     words.includes(text) ? text : undefined;
 
-/** PD's key below `schedule` and how it is read. A value that PD would refuse counts as not said. */
+/** For each field, PD's key below `schedule` and its parser. A value that PD would refuse counts as unset. */
 export const scheduleRows = {
   maxSnapshotCount: ['max-snapshot-count', count],
   maxPendingPeerCount: ['max-pending-peer-count', count],
@@ -67,13 +67,13 @@ export const scheduleRows = {
   haltScheduling: ['halt-scheduling', flag],
 } as const satisfies { readonly [K in keyof Schedule]: readonly [string, Parse] };
 
-/** PD's maps in the order of precedence. */
+/** Returns PD's configuration maps in the order of precedence. */
 function pdMaps(cluster: Cluster): readonly MapNode[] {
   const running = cluster.running?.state.config;
   return [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];
 }
 
-/** The text of a setting of PD; nothing where no map says it. */
+/** Returns the text of a setting of PD, or undefined if neither a dump nor a file sets it. */
 export function pdSetting(cluster: Cluster, path: string): string | undefined {
   return settingOf(pdMaps(cluster), path);
 }
@@ -88,7 +88,7 @@ export function pdConfigOf(cluster: Cluster): Config {
     replication: {
       maxReplicas: maxReplicas.value,
       locationLabels: locationLabels.value,
-      // PD refuses a level that is none of the location labels.
+      // PD refuses a level that is not one of the location labels.
       isolationLevel: isLevel ? isolationLevel.value : '',
       strictlyMatchLabel: strictlyMatchLabel.value,
       enablePlacementRules: enablePlacementRules.value,
@@ -101,13 +101,16 @@ export function pdConfigOf(cluster: Cluster): Config {
 
 /** Returns whether that version of PD has a setting, or undefined if the catalogue lacks the key. */
 export function hasPdSetting(version: string, path: string): boolean | undefined {
-  // Patch releases brought halt-scheduling; the catalogue of keys goes by minor ones.
+  // halt-scheduling was added in patch releases, but the catalogue of keys has only minor releases.
   if (path === 'schedule.halt-scheduling') return knowsHaltScheduling(version);
   const known = configKey('pd', path);
   return known && known.presence(version) === 'present';
 }
 
-/** A key that the version does not know does nothing in a file; what the running PD prints is in force. */
+/**
+ * Returns the section `schedule`. A key that the version lacks is ignored in a file, but a dump of the running PD
+ * always counts.
+ */
 function scheduleOf(cluster: Cluster): Schedule {
   const version = cluster.version.value;
   const running = cluster.running?.state.config;
@@ -121,11 +124,11 @@ function scheduleOf(cluster: Cluster): Schedule {
       read(settingOf(mapsFor(path), path)) ?? (fallback == null ? undefined : read(String(fallback)));
     return value === undefined ? [] : [[field, value] as const];
   });
-  // Every row is read by the parser of its field's type.
+  // The cast is safe, because every row has the parser for its field's type.
   return { ...defaultConfig.schedule, ...(Object.fromEntries(values) as Partial<Schedule>) };
 }
 
-/** The text of a setting in the first map that has it. */
+/** Returns the text of a setting from the first map that has it. */
 export function settingOf(maps: readonly MapNode[], path: string): string | undefined {
   for (const map of maps) {
     const text = asScalar(findPath(map, path)?.value)?.text;
@@ -134,7 +137,7 @@ export function settingOf(maps: readonly MapNode[], path: string): string | unde
   return undefined;
 }
 
-/** `{"reject-leader": [{"key": "zone", "value": "z3"}]}`. */
+/** Reads `label-property`, such as `{"reject-leader": [{"key": "zone", "value": "z3"}]}`. */
 function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
   const found = maps
     .map((map) => asMap(findPath(map, 'label-property')?.value))
@@ -151,7 +154,10 @@ function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
 
 const mib = 1024 ** 2;
 
-/** PD asks TiKV. Defaults: 1.5 times the size at which TiKV splits, and its keys likewise. Source: coprocessor/config.rs. */
+/**
+ * Returns the Region limits, which PD reads from TiKV. The maximum size and keys default to 1.5 times the split
+ * values. Source: coprocessor/config.rs.
+ */
 function regionLimitsOf(cluster: Cluster): RegionLimits {
   const version = cluster.version.value;
   const maps = componentMaps(cluster, 'tikv');

@@ -20,7 +20,7 @@ type Stated = Partial<RaftstoreSettings>;
 type Field = keyof RaftstoreSettings;
 type Read = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
 
-/** Milliseconds, bytes or a count, as the catalogue has the key. None is below zero. */
+/** Reads a non-negative value in the key's unit from the catalogue: milliseconds, bytes or a count. */
 const amount: Read = (entry, config) => {
   const key = configKey('tikv', entry.key);
   const read = key === undefined ? undefined : amountOf(entry, key, config);
@@ -37,7 +37,7 @@ const flag: Read = (entry, config) => {
   return found.type === 'boolean' ? found.value : undefined;
 };
 
-/** TiKV's key below `raftstore`, and how it is read. */
+/** For each field, TiKV's key below `raftstore` and its reader. */
 const rows = {
   baseTickMs: ['raft-base-tick-interval', amount],
   heartbeatTicks: ['raft-heartbeat-ticks', amount],
@@ -63,21 +63,21 @@ const byKey: ReadonlyMap<string, { readonly field: string; readonly read: Read }
   Object.entries(rows).map(([field, [key, read]]) => [`raftstore.${key}`, { field, read }]),
 );
 
-/** What one map says. A value that TiKV would refuse counts as not said. */
+/** Returns the settings in one map. A value that TiKV would refuse counts as unset. */
 function statedIn(config: ConfigMap): Stated {
   const stated = configEntries(config.map).flatMap((entry) => {
     const row = byKey.get(entry.key);
     const value = row?.read(entry, config);
     return row === undefined || value === undefined ? [] : [[row.field, value] as const];
   });
-  // Every row is read as its field's type.
+  // The cast is safe, because every row has the reader for its field's type.
   return Object.fromEntries(stated) as Stated;
 }
 
 /**
- * How the TiKV stores of a cluster drive their Raft groups: a store's own settings over the shared ones, over the
- * defaults of the version. Where stores differ, what most of them have counts for all; among as many, the first. TiKV
- * does not start with settings that contradict one another, so that the defaults count then.
+ * Returns the Raft settings of a cluster's TiKV stores. A store's own settings override the shared ones, which
+ * override the version's defaults. If stores differ, the most common settings apply to all. TiKV does not start with
+ * contradictory settings, so the defaults apply in that case.
  */
 export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   const judge = judgedBy(cluster, 'tikv');
@@ -95,7 +95,7 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   return areValidSettings(settings) ? settings : raftstoreDefaults(judge.version);
 }
 
-/** Returns what most stores state. Of as many, the first counts. */
+/** Returns the settings that most stores state. On a tie, the first wins. */
 function mostCommon(all: readonly Stated[]): Stated {
   const groups = [...groupBy(all, (stated) => JSON.stringify(stated)).values()];
   return groups.sort((a, b) => b.length - a.length)[0]?.[0] ?? {};

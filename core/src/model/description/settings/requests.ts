@@ -1,4 +1,4 @@
-/** How requests travel through the cluster: what decides whether applications notice a failure. */
+/** Reads the settings for the path of requests through the cluster, which decide whether applications notice a failure. */
 
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { parseGoDuration } from '../../../base/units/duration';
@@ -13,23 +13,23 @@ import { configKey } from '../../../input/schemas/config/catalogue';
 import { pdSetting, settingOf } from './pd-config';
 
 export interface Requests {
-  /** Share of the queries that write. */
+  /** The fraction of the queries that write. */
   readonly writeShare: number;
-  /** One way between the stores that are furthest apart. */
+  /** The one-way latency between the stores that are furthest apart. */
   readonly latencyMs: number;
-  /** TiDB's `enable-forwarding`: it reaches a leader through a follower where the direct line is cut. */
+  /** TiDB's `enable-forwarding`: if true, TiDB reaches a leader through a follower when the direct link is cut. */
   readonly isForwarded: boolean;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
   readonly hang: HangTimers;
   readonly pdTimers: PdTimers;
-  /** The id of the PD member that hands out the timestamps. Undefined where no dump and no pasted output names it. */
+  /** The id of the PD member that issues the timestamps. Undefined if no dump or pasted output names it. */
   readonly pdLeader: string | undefined;
   /** Undefined in the replication mode `majority`. */
   readonly drAutoSync: DrAutoSyncConfig | undefined;
 }
 
-/** As the sizing assumes where the plan does not say. */
+/** The fraction of reads if the plan gives none, as in the sizing. */
 const usualReads = 0.8;
 
 export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
@@ -55,7 +55,7 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   };
 }
 
-/** A dump outranks pasted output. */
+/** Returns the id of PD's leader. A dump takes priority over pasted output. */
 function pdLeaderOf(cluster: Cluster): string | undefined {
   const name = cluster.running?.state.leader;
   return cluster.instances.find(
@@ -83,7 +83,7 @@ function drAutoSyncOf(cluster: Cluster): DrAutoSyncConfig | undefined {
   };
 }
 
-/** PD takes its default for a time of 0. */
+/** Returns PD's election timers. PD uses its default for a time of 0. */
 function pdTimersOf(cluster: Cluster): PdTimers {
   const msOf = (key: string, usualMs: number, unit = '') => {
     const ms = parseGoDuration(`${pdSetting(cluster, key)}${unit}`) ?? 0;

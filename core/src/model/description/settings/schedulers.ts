@@ -1,4 +1,4 @@
-/** Which schedulers PD runs, as its configuration says. */
+/** Reads from PD's configuration which schedulers run. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
@@ -13,30 +13,30 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 
 export interface RunningScheduler {
-  /** As PD's configuration spells it: `balance-leader`. */
+  /** The type as PD's configuration spells it, such as `balance-leader`. */
   readonly type: string;
-  /** The stores that it is about, by id: of evict-leader, grant-leader and evict-slow-store. */
+  /** The ids of the stores that the scheduler acts on. Only for evict-leader, grant-leader and evict-slow-store. */
   readonly storeIds: readonly number[];
 }
 
 export interface Schedulers {
   readonly running: readonly RunningScheduler[];
-  /** Defaults of PD that are switched off. */
+  /** PD's default schedulers that are switched off. */
   readonly stopped: readonly string[];
-  /** They do nothing until their pause ends. */
+  /** The schedulers that are paused. */
   readonly paused: readonly string[];
-  /** They run for some stores, and no dump says which. */
+  /** The schedulers that act on particular stores, if no dump says which stores. */
   readonly withUnknownStores: readonly string[];
-  /** No dump lists them. */
+  /** True if no dump lists the schedulers, so PD's defaults are assumed. */
   readonly isAssumed: boolean;
 }
 
-/** These mark their stores, and the mark stays during a pause. */
+/** The schedulers that mark their stores. The mark stays in effect during a pause. */
 const forStores = ['evict-leader', 'grant-leader'];
 
 /**
- * `schedule.schedulers-v2` lists the schedulers. Its `args` keep the first store forever, so they are not read. The
- * current stores are in the scheduler's own configuration, and before v8.3 in `schedule.schedulers-payload`.
+ * Returns the schedulers in `schedule.schedulers-v2`. Its `args` keep the first store forever, so they are not read.
+ * The current stores are in the scheduler's own configuration, and before v8.3 in `schedule.schedulers-payload`.
  */
 export function schedulersOf({ running, version }: Cluster): Schedulers {
   const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
@@ -67,7 +67,10 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
   };
 }
 
-/** Of evict-leader and grant-leader a map by store, of evict-slow-store a list. */
+/**
+ * Returns the stores in a scheduler's payload: a map by store for evict-leader and grant-leader, and a list for
+ * evict-slow-store.
+ */
 function storesNow(payload: MapNode | undefined): readonly number[] | undefined {
   const ranges = mapAt(payload, 'store-id-ranges');
   if (ranges !== undefined) return ranges.pairs.flatMap(({ key }) => idOf(key));

@@ -1,4 +1,4 @@
-/** How fast TiKV lets snapshots in and out. */
+/** Reads TiKV's limit on the speed of sending and receiving snapshots. */
 
 import { asScalar } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
@@ -8,7 +8,10 @@ import { findPath } from '../../../input/formats/keys';
 
 const usualBytes = 100 * 1024 ** 2;
 
-/** Older versions call it `snap-max-write-bytes-per-sec`. Source: tikv/tikv src/server/config.rs, default 100 MiB; 0 is no limit. */
+/**
+ * The setting under its current and its older name. The default is 100 MiB, and 0 means no limit. Source: tikv/tikv
+ * src/server/config.rs.
+ */
 export const snapshotKeys = ['server.snap-io-max-bytes-per-sec', 'server.snap-max-write-bytes-per-sec'];
 
 export function snapshotBytesPerSecond(cluster: Cluster): number {

@@ -1,13 +1,13 @@
-/** How many peers a minute PD gives a store, and takes from it. */
+/** Reads the store limits: how many peers a minute PD may add to a store, or remove from it. */
 import type { Cluster } from '../../../input/cluster/cluster';
 import { pdSetting } from './pd-config';
 
 export type LimitKind = 'add-peer' | 'remove-peer';
 
-/** Undefined where nothing is set: then PD's default for the engine holds. */
+/** A function that returns a store's limit, or undefined if none is set and PD's default for the engine applies. */
 export type StoreLimits = (storeId: number, kind: LimitKind) => number | undefined;
 
-/** `schedule.store-limit` has a row for each store: `{"1": {"add-peer": 15, "remove-peer": 15}}`. */
+/** Reads `schedule.store-limit`, which has a row for each store: `{"1": {"add-peer": 15, "remove-peer": 15}}`. */
 export function storeLimitsOf(cluster: Cluster): StoreLimits {
   return (storeId, kind) => {
     const text = pdSetting(cluster, `schedule.store-limit.${storeId}.${kind}`);
