@@ -1,5 +1,5 @@
 /**
- * A cluster as it runs: its description, the demand of its workload, and whether its nodes carry that demand.
+ * Models a running cluster: its description, the demand of its workload, and whether its nodes can carry that demand.
  * `results` has the types of all JSON output.
  */
 

@@ -2,7 +2,7 @@ import { sum } from '../../base/collections/sum';
 import type { Description } from './describe';
 import type { DescribedStore } from './stores';
 
-/** Computes how full the disks of stores are, as a fraction. The fill is undefined if no disk size is known. */
+/** Returns the fraction of their disks that these stores fill, or undefined if no disk size is known. */
 export function fillOf(
   stores: readonly DescribedStore[],
   usedBytes: (store: DescribedStore) => number,

@@ -1,6 +1,6 @@
 /**
- * Location labels that TiDB Operator copies from the Kubernetes Nodes to the stores: a manifest does not have them. What
- * depends on them is not known, and PD's decisions are worked out without it.
+ * Handles the location labels that TiDB Operator copies from the Kubernetes Nodes to the stores. A manifest does not
+ * have their values, so everything that depends on them is unknown, and PD's decisions are computed without them.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
@@ -12,7 +12,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainOf, type Node } from './nodes';
 
-/** What an isolation level asks for, and by which labels. */
+/** An isolation level with its location labels. */
 type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
 const messages = {
@@ -25,7 +25,7 @@ const messages = {
   allowed: tr('Suppose that it does. {rebuilt}'),
 };
 
-/** Those that some TiKV Pod lacks, coarse to fine; none where a dump has the stores. */
+/** Returns the location labels that some TiKV Pod lacks, coarse to fine. Empty if a dump lists the stores. */
 export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
   const known = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
   const pods = nodes.filter(
@@ -37,7 +37,10 @@ export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonl
   );
 }
 
-/** A Pod is taken to have a Node of its own, so that the finest label tells it from all others. */
+/**
+ * Returns true for the finest label if it names machines. Each Pod is assumed to have its own Node, and so its own
+ * value.
+ */
 function isOwnHost(level: string, levels: readonly string[]): boolean {
   return level === levels.at(-1) && isMachineLevel(level);
 }
@@ -46,23 +49,26 @@ export function unknownLabelsMessage(labels: readonly string[]): readonly Messag
   return labels.length === 0 ? [] : [message(messages.labels, { labels: labels.join(', ') })];
 }
 
-/** Nothing where no isolation level depends on such labels. */
+/** Returns the doubt about an isolation level that depends on unknown labels. Empty if `rule` is undefined. */
 export function openIsolationMessage(rule: Isolation | undefined): readonly Message[] {
   return rule === undefined ? [] : [message(messages.isolation, { level: rule.isolationLevel })];
 }
 
-/** What PD rebuilds where such an isolation level leaves places, after the doubt whether it does. */
+/**
+ * Returns the message `rebuilt`. If the isolation depends on unknown labels, states that doubt first and makes the
+ * message conditional.
+ */
 export function ifIsolationAllows(rule: Isolation | undefined, rebuilt: Message): readonly Message[] {
   return rule === undefined
     ? [rebuilt]
     : [...openIsolationMessage(rule), message(messages.allowed, { rebuilt })];
 }
 
-/** PD's settings and rules as far as they are known. */
+/** PD's settings and rules, without the isolation levels that depend on unknown labels. */
 export interface KnownIsolation {
   readonly config: Config;
   readonly rules: RuleSet | undefined;
-  /** The rules whose isolation level was left out, as they were. */
+  /** The original form of the rules whose isolation level was removed. */
   readonly open: readonly Rule[];
 }
 

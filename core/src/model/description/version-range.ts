@@ -1,4 +1,4 @@
-/** What every answer says of a version that is newer or older than the releases that we know. */
+/** Words the assumption for a version that is newer or older than the releases that Regionwise knows. */
 
 import { atLeast, newestLts, oldestKnown } from '../../base/facts/versions';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -12,7 +12,7 @@ const messages = {
   ),
 };
 
-/** Returns that sentence, or none for a known release and for a tag such as `latest`. */
+/** Returns the assumption, or an empty list for a known release and for a tag such as `latest`. */
 export function versionRangeMessages(version: string): Message[] {
   if (!atLeast(newestLts, version)) return [message(messages.newer, { version, newest: newestLts })];
   return atLeast(version, oldestKnown) ? [] : [message(messages.older, { version, oldest: oldestKnown })];

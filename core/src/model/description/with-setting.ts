@@ -1,4 +1,4 @@
-/** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
+/** Describes a cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
 
 import { nearestWords } from '../../base/collections/nearest-words';
 import { message, tr } from '../../base/messages/message';
@@ -30,7 +30,7 @@ const messages = {
   idle: tr('The setting {key} is not modelled: it changes nothing here.'),
 };
 
-/** Not a path of PD's configuration: it stands for `pd-ctl store limit all N`. */
+/** Matches the key for `pd-ctl store limit all N`, which is not a path in PD's configuration. */
 export const storeLimitKey = /^(?:schedule\.)?store-limit$/;
 
 /** A variable of TiDB, not a setting of PD. */
@@ -46,7 +46,10 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
   ['replication.isolation-level', (text) => ({ isolationLevel: text })],
 ]);
 
-/** `key` is a path, or its last part as pd-ctl takes it. Refuses what the cluster's PD refuses. */
+/**
+ * Returns the cluster with a changed setting, or refuses it as PD would. `key` is a path, or its last part as pd-ctl
+ * accepts it.
+ */
 export function withSetting(cluster: Description, key: string, text: string): Result<Description> {
   const { view, version } = cluster;
   const badValue = refused(messages.value, { key, text });

@@ -1,4 +1,4 @@
-/** Descriptions of a cluster that no file has: with more nodes, or with another amount of data. */
+/** Derives descriptions of a cluster that no file has, such as one with more nodes or another amount of data. */
 import { clusterView } from '../../engines/placement/model/cluster-view';
 import { blankStore, type Store } from '../../engines/placement/model/store';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
@@ -7,13 +7,13 @@ import { messages } from './messages';
 import { besideNeighbours } from './neighbours';
 import { type DescribedStore, filled, plannedFill } from './stores';
 
-/** The same cluster with these stores. */
+/** Returns the cluster with these stores. */
 export function withStores(cluster: Description, stores: readonly DescribedStore[]): Description {
   const view = clusterView({ ...cluster.view, stores: stores.map(({ store }) => store) });
   return { ...cluster, stores, view, storeById: new Map(stores.map((one) => [one.store.id, one])) };
 }
 
-/** The same cluster with other figures of its stores. */
+/** Returns the cluster with changed figures for its stores. */
 export function withFigures(
   cluster: Description,
   figures: (described: DescribedStore, place: number) => Partial<Store>,
@@ -24,7 +24,10 @@ export function withFigures(
   );
 }
 
-/** With the nodes that only `other` has, after its own. New stores are empty; an unknown disk is like that of the others. */
+/**
+ * Appends the nodes that only `other` has. New stores are empty, and an unknown disk is assumed to be like those of
+ * the other stores.
+ */
 export function withNodesOf(cluster: Description, other: Description): Description {
   const known = new Set(cluster.nodes.map(({ id }) => id));
   const lastId = Math.max(0, ...cluster.stores.map(({ store }) => store.id));
@@ -33,7 +36,7 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
     .filter(({ node }) => !known.has(node.id))
     .map(({ node, store, disk }, at): DescribedStore => {
       const usual = cluster.stores.find((one) => one.node.role === node.role)?.store.capacityBytes;
-      // PD's scores of a known and an unknown disk do not compare.
+      // PD's scores for a known and an unknown disk cannot be compared.
       const capacity = usual === 0 ? 0 : store.capacityBytes || (usual ?? 0);
       const empty = { ...blankStore, ...filled(capacity, undefined, 1), lastHeartbeatMs: cluster.view.nowMs };
       return {
@@ -54,7 +57,10 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
   return withStores({ ...cluster, nodes, hardware, neighbours }, [...cluster.stores, ...added]);
 }
 
-/** With TiKV's disks full to the share `fill`, or with so many Regions. Both outrank the plan and the dumps. */
+/**
+ * Returns the cluster with TiKV's disks filled to the fraction `fill`, or with this many Regions. Both override the
+ * plan and the dumps.
+ */
 export function withAmount(
   cluster: Description,
   fill: number | undefined,
@@ -76,7 +82,7 @@ export function withAmount(
     isAssumed: fill === undefined && cluster.data.isAssumed,
   };
   const held = plannedFill({ data, copies }, tikv.length);
-  // A given fill is that of the whole disk, and so is an assumed one.
+  // A given or assumed fill covers the whole disk, including the co-tenants.
   const neighbours: Description['neighbours'] =
     fill === undefined && !data.isAssumed ? cluster.neighbours : new Map();
   const refilled = besideNeighbours(
@@ -90,7 +96,7 @@ export function withAmount(
   return withStores({ ...cluster, data, dumps, assumptions, neighbours, regions: undefined }, stores);
 }
 
-/** As many as there are, unless TiKV would have split them. */
+/** Returns the number of Regions for `bytes`: today's number, unless TiKV would have split them. */
 function regionsFor({ data, view }: Description, bytes: number): number {
   const fits = bytes / data.regions <= view.config.regionLimits.maxSizeMib * 1024 ** 2;
   return fits && !data.isAssumed ? data.regions : bytes / Math.max(1, data.copyBytes);

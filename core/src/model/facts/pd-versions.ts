@@ -1,11 +1,11 @@
-/** What versions of PD know or do that decides whether copies are repaired, and how fast. */
+/** A change between versions of PD that affects whether copies are repaired, or how fast. */
 import { broughtBy } from '../../base/facts/versions';
 
 interface PdChange {
-  /** As `broughtBy` reads them. */
+  /** The first releases with the change, in the form that `broughtBy` reads. */
   readonly since: readonly [string, ...string[]];
   readonly effect: string;
-  /** In the repository tikv/pd, looked up at the release tags from v4.0.0 to v8.5.7. */
+  /** The location in the repository tikv/pd, checked at the release tags from v4.0.0 to v8.5.7. */
   readonly source: string;
 }
 
@@ -50,18 +50,18 @@ export const pdChanges = {
   },
 } as const satisfies Readonly<Record<string, PdChange>>;
 
-/** Whether a version of PD has the change. Text that is no version (`nightly`) stands for the newest. */
+/** Returns true if a version of PD has the change. A text that is not a version, such as `nightly`, counts as the newest. */
 export function pdHas(change: keyof typeof pdChanges, version: string): boolean {
   const { since }: PdChange = pdChanges[change];
   return broughtBy(version, since) !== undefined;
 }
 
-/** Whether PD obeys `schedule.halt-scheduling`; one that does not know it starts all the same, and repairs. */
+/** Returns true if PD obeys `schedule.halt-scheduling`. An older PD ignores the key and keeps repairing. */
 export function knowsHaltScheduling(version: string): boolean {
   return pdHas('haltScheduling', version);
 }
 
-/** Whether PD decides on surplus peers as the engine does, which follows the newest patches. */
+/** Returns true if PD handles surplus peers as the engine does, which follows the newest patch releases. */
 export function repairsSurplusAsNow(version: string): boolean {
   return (['removesDeadSurplus', 'promotesSurplus', 'keepsNeededSurplus'] as const).every((change) =>
     pdHas(change, version),

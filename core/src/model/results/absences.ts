@@ -1,8 +1,11 @@
-/** How the absences of a play are read, by the drawing and by the lines of a file alike. */
+/** Defines the absences of nodes in a simulation. The drawing and the annotations in a file both read them here. */
 
-/** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
+/**
+ * A period in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it
+ * still runs.
+ */
 export interface Absence {
-  /** Of a node, or `s3` for TiFlash's bucket. */
+  /** The id of a node, or `s3` for TiFlash's bucket. */
   readonly id: string;
   readonly why:
     | 'crash'
@@ -22,7 +25,10 @@ export interface Absence {
   readonly toMs: number | null;
 }
 
-/** `failed`: it does not answer. `impaired`: it runs, but not as it should. `outside`: it is no member of the cluster. */
+/**
+ * `failed`: the node does not answer. `impaired`: it runs, but not normally. `outside`: it is not a member of the
+ * cluster.
+ */
 export type Condition = 'failed' | 'impaired' | 'outside';
 
 export const conditions: Readonly<Record<Absence['why'], Condition>> = {
@@ -41,7 +47,7 @@ export const conditions: Readonly<Record<Absence['why'], Condition>> = {
   removed: 'outside',
 };
 
-/** The ids of the nodes that are in a condition at a time, in ms from the first event. */
+/** Returns the ids of the nodes that are in a condition at `tMs`, in ms from the first event. */
 export function idsIn(absences: readonly Absence[], condition: Condition, tMs: number): Set<string> {
   const now = absences.filter(
     ({ why, fromMs, toMs }) =>

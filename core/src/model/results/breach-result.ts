@@ -1,7 +1,7 @@
 import type { Words } from '../../base/messages/rendered';
 import type { OutcomeStatus } from './outcome';
 
-/** What a loss does that keeps a condition from holding. */
+/** The effect of a loss that breaks a condition. */
 export type Cause =
   | 'data-lost'
   | 'offline'

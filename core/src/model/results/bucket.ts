@@ -1,14 +1,14 @@
-/** The bucket of TiFlash on S3, as a part of a cluster that can fail. */
+/** Treats the bucket of TiFlash on S3 as a part of a cluster that can fail. */
 
-/** What `--fail` and a scenario call it. It is also the `id` of its absences. */
+/** The bucket's name in `--fail` and in a scenario. It is also the `id` of the bucket's absences. */
 export const bucketPath = 's3';
 
-/** Returns whether a failure domain is the bucket. Such a domain has no nodes. */
+/** Returns true if a failure domain is the bucket. That domain has no nodes. */
 export function isBucket({ path }: { readonly path: string }): boolean {
   return path === bucketPath;
 }
 
-/** Returns whether some of these nodes are Write or Compute Nodes, which keep their data in S3. */
+/** Returns true if any of these nodes is a Write or Compute Node, which keep their data in S3. */
 export function hasBucket(nodes: readonly { readonly tiflashMode?: string }[]): boolean {
   return nodes.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute');
 }

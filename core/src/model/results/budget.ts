@@ -1,4 +1,4 @@
-/** What fills the memory of a machine, a disk or a bucket: the key `budgets` of `size`. */
+/** Defines the key `budgets` of `size`: what fills the memory of a machine, a disk or a bucket. */
 
 import type { Role } from '../../base/facts/roles';
 import type { Words } from '../../base/messages/rendered';
@@ -29,7 +29,7 @@ export type DiskPartName =
 
 export interface BudgetPart {
   readonly name: MemoryPartName | DiskPartName;
-  /** The address of the instance that needs it. Absent for the machine's own part. */
+  /** The address of the instance that needs this part. Absent for the machine's own part. */
   readonly of?: string;
   readonly bytes: Interval;
 }
@@ -38,30 +38,36 @@ export interface Budget {
   readonly resource: 'memory' | 'disk' | 's3';
   /** A machine's host, a Pod's name, the address of the first instance on a disk, or a bucket. */
   readonly scope: string;
-  /** How many have these figures. `scope` is the first of them in the file. */
+  /** The number of machines or disks with these figures. `scope` is the first of them in the file. */
   readonly count: number;
-  /** What runs on it, each once. Prometheus, Grafana and Alertmanager are `monitoring`. */
+  /** The components that use the resource, each once. Prometheus, Grafana and Alertmanager are `monitoring`. */
   readonly components: readonly Component[];
-  /** What it has. Null where no file says it. */
+  /** The size of the resource. Null if no file gives it. */
   readonly totalBytes: number | null;
-  /** The sum of what its processes allow themselves. Null where they have no limit. */
+  /** The sum of the processes' own limits. Null if they have no limit. */
   readonly limitBytes: number | null;
   /** `mid` is the sum of the parts' `mid`. */
   readonly neededBytes: Interval;
-  /** Of a disk: the smallest one that would do, with its own reserve. 0 where the need is not known. */
+  /** For a disk: the smallest sufficient size, including its reserve. 0 if the need is unknown. */
   readonly leastBytes?: number;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }
 
-/** The resident memory that the plan has observed of a role, beside what is expected today of its largest process. */
+/**
+ * The resident memory that the plan has observed for a role, and the expected memory of the role's largest process
+ * today.
+ */
 export interface MemoryUse {
   readonly role: Role;
   readonly observedBytes: number;
   readonly expectedBytes: Interval;
-  /** What the process allows itself. Null where it has no limit. */
+  /** The process's own limit. Null if it has none. */
   readonly limitBytes: number | null;
-  /** Where `observedBytes` lies in `expectedBytes`. `unknown` where that needs the machine's memory. */
+  /**
+   * The position of `observedBytes` relative to `expectedBytes`. `unknown` if that depends on the machine's unknown
+   * memory.
+   */
   readonly standing: 'below' | 'within' | 'above' | 'unknown';
   /** The setting that lowers the largest part. */
   readonly setting: string | null;
@@ -73,7 +79,10 @@ export interface MemoryUse {
 /** The components whose disks hold tables, or a cache of them. */
 export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tiflash-compute'];
 
-/** The mark of a budget. Logs, sort space and metrics are estimates, and their lack stops no query, so it is a warning. */
+/**
+ * Returns the mark of a budget. A full disk without tables is only a warning: logs, sort space and metrics are
+ * estimates, and stop no query.
+ */
 export function budgetMark(budget: Pick<Budget, 'resource' | 'status' | 'components'>): OutcomeStatus {
   const { resource, status, components } = budget;
   const isSpared = resource === 'disk' && !components.some((one) => storeComponents.includes(one));

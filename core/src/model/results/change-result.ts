@@ -1,4 +1,4 @@
-/** The JSON of `change`: plain data, keys may be added and never renamed within a version. */
+/** The JSON of `change`. Within a schema version, keys may be added but never renamed. */
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Warned } from './results';
@@ -11,47 +11,47 @@ export interface ChangeResult extends Warned {
   readonly to: string;
   readonly ok: boolean;
   readonly summary: Words;
-  /** What differs between the two sides. */
+  /** The differences between the two topologies. */
   readonly diff: readonly DiffLine[];
-  /** Of all steps, with the waiting for data to move; null where something is refused. */
+  /** The duration of all steps, including waits for data to move. Null if anything is refused. */
   readonly minutes: Interval | null;
-  /** To run before any step: the variables and shell functions that the commands need. */
+  /** The lines to run before any step: the variables and shell functions that the commands need. */
   readonly setup: readonly Words[];
-  /** The commands that take back step `n` before the next one has begun, the last step first. */
+  /** The commands that undo step `n` before the next step has begun, last step first. */
   readonly rollback: readonly { readonly n: number; readonly commands: readonly Words[] }[];
-  /** The steps after which no rollback leads to the old cluster, the last first. The rollback of later steps stops there. */
+  /** The steps after which no rollback restores the old cluster, last first. The rollback of later steps stops there. */
   readonly noRollback: readonly { readonly n: number; readonly reason: Words }[];
-  /** Empty where something is refused. */
+  /** The steps in order. Empty if anything is refused. */
   readonly steps: readonly ChangeStep[];
   readonly refused: readonly RefusedChange[];
-  /** What is allowed, and should be known before. */
+  /** The risks that do not prevent the change, but should be known beforehand. */
   readonly risks: readonly Words[];
   readonly assumptions: readonly Words[];
 }
 
-/** A node, object, rule or policy that comes (`+`) or goes (`-`), or a value that changes (`~`). */
+/** A node, object, rule or policy that is added (`+`) or removed (`-`), or a value that changes (`~`). */
 export interface DiffLine {
   readonly sign: '+' | '-' | '~';
-  /** `tikv 10.0.1.9:20160`, `tikv storage.block-cache.capacity`. */
+  /** What changes, such as `tikv 10.0.1.9:20160` or `tikv storage.block-cache.capacity`. */
   readonly subject: string;
-  /** Null where it is not set. Absent for secrets and long values. */
+  /** The old and the new value. Null if not set, and absent for secrets and long values. */
   readonly from?: string | null;
   readonly to?: string | null;
 }
 
-/** A line of the wanted files, from 0. */
+/** A line in the wanted files, counted from 0. */
 export interface ChangedLine {
   readonly path: string;
   readonly line: number;
 }
 
 export interface ChangeStep {
-  /** From 1. */
+  /** The number of the step, counted from 1. */
   readonly n: number;
   readonly title: Words;
-  /** Ready for a shell; some have several lines. `${NAME}` stands for what no file gives. */
+  /** Shell commands, some with several lines. `${NAME}` is a placeholder for a value that no file gives. */
   readonly commands: readonly Words[];
-  /** What must hold before. */
+  /** The preconditions of the step. */
   readonly before: readonly Words[];
   readonly waitFor: Words;
   readonly minutes: Interval;
@@ -59,24 +59,24 @@ export interface ChangeStep {
   readonly effect: StepEffect;
   readonly ifSkipped: Words;
   readonly undo: Words;
-  /** What no rollback brings back. */
+  /** The things that no rollback restores. */
   readonly destroys: readonly Words[];
-  /** Some of that is data on a disk. */
+  /** True if `destroys` includes data on a disk. */
   readonly deletesData: boolean;
-  /** It cannot be taken back, not even with the old values at hand. */
+  /** True if the step cannot be undone, even with the old values. */
   readonly isFinal: boolean;
   readonly lines: readonly ChangedLine[];
 }
 
-/** Shares of the Regions, 0..1: the first two at their peaks. */
+/** The effect of a step. The first three fields are fractions of the Regions, from 0 to 1; the first two are peaks. */
 export interface StepEffect {
   readonly unavailable: number;
   readonly degraded: number;
   readonly leadersMoved: number;
   readonly bytesMoved: number;
-  /** Of the fullest TiKV disk afterwards; null where the step moves nothing, or the amount of data is not known. */
+  /** The fill of the fullest TiKV disk afterwards. Null if the step moves nothing, or the amount of data is unknown. */
   readonly fill: number | null;
-  /** PD, TiDB or the TiProxy that applications use is gone for a while. */
+  /** True if PD, TiDB or the TiProxy that applications use is unavailable for a while. */
   readonly stopsService: boolean;
   readonly sentence: Words;
 }
@@ -88,7 +88,7 @@ export interface RefusedChange {
   readonly lines: readonly ChangedLine[];
 }
 
-/** Whether applications see an outage during a step. */
+/** Returns true if applications see an outage during a step. */
 export function interrupts({ effect }: Pick<Unrendered<ChangeStep>, 'effect'>): boolean {
   return effect.stopsService || effect.unavailable > 0;
 }

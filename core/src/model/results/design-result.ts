@@ -1,160 +1,172 @@
-/** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
+/** Defines the JSON of `design`. Within a schema version, keys may be added but never renamed. */
 
 import { type Printed, printShare } from '../../base/units/print';
 import type { Resource } from './resource';
 import type { Warned } from './results';
 import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
-/** A design is recommended without a warning only if it holds in at least this share of the futures. */
+/** The fraction of the futures in which a design must be enough to be recommended without a warning. */
 export const recommendedShare = 0.8;
 
 export interface DesignResult extends Warned {
   readonly schema: 'regionwise/design/1';
-  /** There is a design. */
+  /** True if a design was found. */
   readonly ok: boolean;
   readonly summary: string;
-  /** Months for which the designs are enough. */
+  /** The number of months for which the designs are enough. */
   readonly horizon: number;
-  /** The cheapest first. `least-regret` is left out where the cheapest is recommended. */
+  /** The designs, cheapest first. `least-regret` is left out if the cheapest is recommended. */
   readonly designs: readonly Design[];
-  /** The name of the design to order. `outcome`, `summary` and `notes` speak of it. Null without a design. */
+  /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'least-regret' | null;
-  /** What the objectives of the plan add to the cheapest design. */
+  /** The cost that each objective of the plan adds to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
-  /** Where the prices of a built-in catalogue come from. Empty for relative costs and for the user's own prices. */
+  /** The sources of a built-in catalogue's prices. Empty for relative costs and for the user's own prices. */
   readonly priceSources: readonly PriceSource[];
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
-  /** Changes of the plan with which a design was found, or one without the `risks` of the recommended design. */
+  /** Changes to the plan that make a design possible, or that remove the `risks` of the recommended design. */
   readonly instead: readonly string[];
-  /** Those of `notes` that say why `outcome` is not `ok`. */
+  /** The `notes` that say why `outcome` is not `ok`. */
   readonly doubts: readonly string[];
-  /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
+  /** Caveats on the answer: unused keys of the plan, and unknown facts. */
   readonly notes: readonly string[];
-  /** What the recommended design assumes where the plan gives a range or nothing. First come those whose measurement saves most, then those that cost most if they are wrong. */
+  /**
+   * The values that the recommended design assumes if the plan gives only a range or nothing. Those whose measurement
+   * saves most come first, then those that cost most if they are wrong.
+   */
   readonly guesses: readonly Guess[];
   readonly assumptions: readonly string[];
 }
 
 export interface Guess {
-  /** The key of the plan that settles it. */
+  /** The key of the plan that settles the guess. */
   readonly key: string;
-  /** What more nodes and more traffic add to the bill at its high end, in the `costUnit` of the designs. */
+  /** The cost of the extra nodes and traffic at the guess's high end, in the `costUnit` of the designs. */
   readonly costPerMonth: number;
-  /** How much less a design costs once a measurement confirms the middle value. Absent where that is little. */
+  /** The saving once a measurement confirms the middle value. Absent if the saving is small. */
   readonly savesPerMonth?: number;
   readonly sentence: string;
 }
 
 export interface Design {
-  /** `least-regret` is the design with more room, which people see as “Recommended”. Programs rely on its name. */
+  /** `least-regret` is the design with more spare capacity, shown as “Recommended”. Programs rely on this name. */
   readonly name: 'cheapest' | 'least-regret' | 'safer';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;
-  /** The month of the horizon. Traffic, S3 and backups have a line only where they have a price. */
+  /** The bill for the last month of the horizon. Traffic, S3 and backups have a line only if they have a price. */
   readonly bill: readonly BillLine[];
-  /** `relative`: points that only compare designs. They are not money. */
+  /** `relative` means points, which only compare designs and are not money. */
   readonly costUnit: 'USD' | 'relative';
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
   readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
-  /** What to buy now and what later. The last brings the cluster to `nodes`; without growth it is the only one. */
+  /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
   readonly purchases: readonly Purchase[];
   /** The share of one TiFlash replica in S3, and of its hot data, that the Compute Nodes can cache at the horizon. */
   readonly computeCache?: { readonly share: number; readonly hotShare: number | null };
   /** The level of which any one domain may fail, or `none`. */
   readonly survives: string;
-  /** The share of sampled futures in which its nodes are enough until the horizon, from 0 to 1. */
+  /** The fraction of sampled futures in which the nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
-  /** What is not enough in the other futures, the most frequent first. */
+  /** The resources that run short in the other futures, most frequent first. */
   readonly shortages: readonly {
     readonly component: Component;
     readonly resource: Resource;
-    /** Of all futures. */
+    /** The fraction of all futures with this shortage. */
     readonly share: number;
   }[];
-  /** Its machines are what TiDB's documentation asks for in production. */
+  /** True if the machines meet what TiDB's documentation asks for in production. */
   readonly isForProduction: boolean;
-  /** Why it is not fit to be recommended, in whole sentences: what may run short, and machines that are too small. */
+  /** Sentences on why the design should not be recommended: what may run short, and which machines are too small. */
   readonly risks: readonly string[];
-  /** What is not enough first, by the middle figures and after any failure of the plan. Null where ten years bring no such month. */
+  /**
+   * The first resource to run short, by the middle estimates and after any failure in the plan. Null if none does
+   * within ten years.
+   */
   readonly runsOut: {
     readonly component: Component;
     readonly resource: Resource;
-    /** From now. */
+    /** The number of months from now. */
     readonly month: number;
-    /** The failure after which it is not enough; null where that is so with all nodes up. */
+    /** The failure after which the resource runs short. Null if it runs short with all nodes up. */
     readonly failure: string | null;
   } | null;
   readonly durations: readonly Duration[];
-  /** What reaches its limit first, as `size` has it. */
+  /** The resource that reaches its limit first, as `size` reports it. */
   readonly limit: Bottleneck | null;
-  /** Where the files keep the leaders, and the middle p99 in ms with and without that; null without a QPS. */
+  /**
+   * The zone in which the files keep the leaders, and the middle p99 in ms with and without that. A p99 is null
+   * without a QPS.
+   */
   readonly leaders?: {
     readonly zone: string;
     readonly p99Ms: number | null;
     readonly spreadP99Ms: number | null;
   } | null;
-  /** The failure with the longest downtime of those that were simulated; null where none has to be survived. */
+  /** The simulated failure with the longest downtime. Null if no failure has to be survived. */
   readonly simulated: {
     readonly failure: string;
-    /** At the high end, which `objectives.rto` limits. */
+    /** The high estimate of the downtime, which `objectives.rto` limits. */
     readonly downtimeMs: number;
     readonly usualMs: number;
   } | null;
 }
 
-/** Nodes on the design's own machines. `size` and `check` accept the cluster that they make, until the next purchase. */
+/** A purchase of nodes on the design's machines. `size` and `check` accept the resulting cluster until the next purchase. */
 export interface Purchase {
-  /** From now: the nodes must run by then. */
+  /** The number of months from now by which the nodes must be running. */
   readonly month: number;
   readonly untilMonth: number;
   /** `count` is the total after the purchase. */
   readonly nodes: readonly Pick<DesignNodes, 'component' | 'count' | 'added'>[];
-  /** Of all machines after the purchase, in the `costUnit` of the design. */
+  /** The cost of all machines after the purchase, in the `costUnit` of the design. */
   readonly machineCostPerMonth: number;
-  /** The share of sampled futures in which they are enough until `untilMonth`. */
+  /** The fraction of sampled futures in which the nodes are enough until `untilMonth`. */
   readonly holds: number;
 }
 
-/** The cheapest design against the cheapest without one objective. */
+/** The difference between the cheapest design and the cheapest design without one objective. */
 export interface ObjectiveCost {
-  /** Its key in `objectives`. */
+  /** The objective's key in `objectives`. */
   readonly objective: 'survive' | 'p99' | 'rto' | 'restore';
-  /** How many more nodes it takes. Negative where it takes fewer, larger ones. */
+  /** The extra nodes that the objective needs. Negative if it needs fewer but larger nodes. */
   readonly nodes: readonly { readonly component: Component; readonly count: number }[];
-  /** How much more, in the `costUnit` of the designs. */
+  /** The extra cost, in the `costUnit` of the designs. */
   readonly costPerMonth: number;
-  /** The same as a share of the cost without it: 0.38 for 38 % more. */
+  /** The extra cost as a fraction of the cost without the objective: 0.38 means 38 % more. */
   readonly share: number;
-  /** “Surviving a zone: +3 TiKV, +38 %”. */
+  /** A summary, such as “Surviving a zone: +3 TiKV, +38 %”. */
   readonly text: string;
 }
 
 export interface PriceSource {
   /** What the prices are for. */
   readonly what: string;
-  /** The region, and on demand or reserved. */
+  /** The region, and whether the prices are on demand or reserved. */
   readonly terms: string;
   readonly source: string;
-  /** `YYYY-MM-DD`. */
+  /** The date of the prices, as `YYYY-MM-DD`. */
   readonly date: string;
 }
 
 export interface DesignNodes {
   readonly component: Component;
-  /** Its name in the catalogue. */
+  /** The machine's name in the catalogue. */
   readonly machine: string;
-  /** Of a Pod, its limits. */
+  /** The hardware of each node. For a Pod, these are its limits. */
   readonly each: NodeMachine;
   /** The Kubernetes Node to buy for each new Pod. */
   readonly node?: NodeMachine;
   readonly count: number;
-  /** How many to buy, where that is not `count`: 0 for PD beside TiDB, fewer for stores that share. `each` is a machine. */
+  /**
+   * The number of machines to buy, if it differs from `count`: 0 for PD on TiDB's machines, and fewer for stores that
+   * share. `each` then describes a machine.
+   */
   readonly machines?: number;
-  /** Those of `count` that the topology of `--from` does not have. */
+  /** The part of `count` that the topology of `--from` does not have. */
   readonly added: number;
-  /** Nodes whose zone is unknown are left out. */
+  /** The number of nodes in each zone. Nodes whose zone is unknown are left out. */
   readonly byZone: Readonly<Record<string, number>>;
   readonly costPerMonth: number;
 }
@@ -164,7 +176,7 @@ export function printLikelihood(holds: number): Printed {
   return printShare(Math.floor(100 * holds) / 100);
 }
 
-/** The designs in the order in which they are shown: the recommended one first. */
+/** Returns the designs in display order, with the recommended one first. */
 export function shownDesigns({ designs, recommended }: DesignResult): Design[] {
   return designs.toSorted((a, b) => Number(b.name === recommended) - Number(a.name === recommended));
 }

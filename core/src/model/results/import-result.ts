@@ -1,4 +1,4 @@
-/** The JSON of `import`: plain data, keys may be added and never renamed within a version. What no file says is absent. */
+/** Defines the JSON of `import`. Within a schema version, keys may be added but never renamed. Unknown values are absent. */
 
 import type { Role } from '../../base/facts/roles';
 import type { ImportedTable } from '../../input/import/inventory';
@@ -6,7 +6,7 @@ import type { Warned } from './results';
 
 export interface ImportResult extends Warned {
   readonly schema: 'regionwise/import/1';
-  /** Those that are written. */
+  /** The paths of the written files. */
   readonly files: readonly string[];
   readonly name?: string;
   readonly version?: string;
@@ -15,13 +15,13 @@ export interface ImportResult extends Warned {
     /** `HOST:PORT`, or the name of a Pod. */
     readonly address: string;
     readonly labels?: Readonly<Record<string, string>>;
-    /** In the word of its source. A Tombstone is not in the topology. */
+    /** The state as its source spells it. A Tombstone is not in the topology. */
     readonly state?: string;
   }[];
   readonly tables: readonly Omit<ImportedTable, 'countedBy'>[];
-  /** Values for the plan, by their keys there. */
+  /** The measured values, with their keys in the plan. */
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
-  /** `command` gives what is missing: a line for a shell or a SQL client. */
+  /** The missing facts. `command` is a line for a shell or a SQL client that shows the fact. */
   readonly missing: readonly { readonly what: string; readonly how: string; readonly command: string }[];
   readonly warnings: readonly string[];
 }

@@ -1,6 +1,6 @@
 import { spellOut } from '../../base/messages/sanitize';
 
-/** A result as every program gets it: the names in it exact, and safe to be printed. */
+/** Serialises a result as JSON for programs. Names stay exact, and the text is safe to print. */
 export function toJson(result: unknown): string {
   return `${spellOut(JSON.stringify(result, undefined, 2))}\n`;
 }

@@ -4,21 +4,21 @@ import { type FailureState, failureState, failureStates } from './state';
 /** The worst of several failures. */
 export interface WorstFailure {
   readonly state: FailureState;
-  /** A failure that is as bad as that. */
+  /** One of the failures with the worst state. */
   readonly example: FailureResult;
-  /** How many failures there are, and how many of them do not just serve on. */
+  /** `count` is the number of failures, and `bad` the number that overload or interrupt the service. */
   readonly count: number;
   readonly bad: number;
 }
 
 export interface LevelSummary extends Pick<LevelResult, 'level' | 'ofPods'> {
   readonly count: number;
-  /** Absent where the level has no such failure. */
+  /** The worst loss of one domain, and of two. Undefined if the level has no such failure. */
   readonly one: WorstFailure | undefined;
   readonly two: WorstFailure | undefined;
 }
 
-/** What any one, and any two, failures of a level do at worst. */
+/** Returns the worst effect of losing any one, and any two, domains of a level. */
 export function levelSummary({ failures, ...level }: LevelResult): LevelSummary {
   return {
     ...level,

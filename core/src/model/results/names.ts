@@ -1,34 +1,37 @@
-/** Levels and domains as people call them. */
+/** Names levels and failure domains for people. */
 
 import { bucketPath, hasBucket } from './bucket';
 
-/** `topology.kubernetes.io/zone` is a zone. */
+/** Returns a level without its prefix: `zone` for `topology.kubernetes.io/zone`. */
 export function levelWord(level: string): string {
   return level.split('/').at(-1) ?? level;
 }
 
-/** The same for a sentence: Kubernetes's `hostname` is a host. */
+/** Returns a level's name for a sentence. Like `levelWord`, but Kubernetes's `hostname` becomes `host`. */
 export function levelName(level: string): string {
   return levelWord(level).replace(/^hostname$/, 'host');
 }
 
-/** Between two steps of a path. The keys of Kubernetes hold a slash, behind a prefix with a dot. */
+/** Matches the slash between two steps of a path. Skips the slash in a Kubernetes key, which follows a prefix with a dot. */
 const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]+=)/;
 
-/** Where a node stands, by the levels in lower case. */
+/** The location of a node, by level in lower case. */
 interface Located {
   readonly domains: ReadonlyMap<string, string>;
   readonly tiflashMode?: string;
 }
 
 export interface Naming {
-  /** Puts the level before a name that does not begin with it: `zone z1`, but `zone-a`. */
+  /** True to put the level before a name that does not begin with it: `zone z1`, but `zone-a`. */
   readonly withLevel?: boolean;
-  /** The nodes of the cluster. With them, the places around a part are named only where it has a namesake. */
+  /** The nodes of the cluster. If given, the enclosing places are named only if the part's name is ambiguous. */
   readonly among?: readonly Located[];
 }
 
-/** A failure domain as people say it: `h1 (z1)` for `zone=z1/host=h1`. A number alone names nothing, so it is `rack 2`. */
+/**
+ * Returns a readable name for a failure domain: `h1 (z1)` for `zone=z1/host=h1`. A bare number includes its level, as
+ * in `rack 2`.
+ */
 export function partName(path: string, { withLevel = false, among }: Naming = {}): string {
   if (path.toLowerCase() === bucketPath && (among === undefined || hasBucket(among))) return 'S3';
   const [finest, ...coarser] = stepsOf(path).reverse();
@@ -43,7 +46,7 @@ export function partLevel(path: string): string | undefined {
   return stepsOf(path).at(-1)?.level;
 }
 
-/** The names of the parts that `--fail` lists with commas, each once. */
+/** Returns the names of the parts in a comma-separated `--fail` value, each once. */
 export function partNames(selector: string, naming?: Naming): string[] {
   const paths = selector.split(',').map((path) => path.trim());
   return [...new Set(paths.filter(Boolean).map((path) => partName(path, naming)))];
@@ -68,7 +71,7 @@ function stepName({ level, value }: Step, withLevel: boolean): string {
   return /^\d+$/.test(value) || (withLevel && !hasLevel) ? `${word} ${value}` : value;
 }
 
-/** Whether the name is in use in several domains of a coarser level. */
+/** Returns true if the name is used in several domains of a coarser level. */
 function hasNamesake({ level, value }: Step, coarser: string, nodes: readonly Located[]): boolean {
   const at = ({ domains }: Located, key: string) => domains.get(key.toLowerCase())?.toLowerCase();
   const named = nodes.filter((node) => at(node, level) === value.toLowerCase());

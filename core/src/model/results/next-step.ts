@@ -1,16 +1,16 @@
 import type { Words } from '../../base/messages/rendered';
 
-/** What to do next in the state that was reached. Steps stand in the order of doing. */
+/** A recommended next action for the current state. Lists of steps are in the order of execution. */
 export interface NextStep {
   readonly title: Words;
-  /** Ready for a shell. `${NAME}` stands for what no file gives. */
+  /** Shell commands. `${NAME}` is a placeholder for a value that no file gives. */
   readonly commands: readonly string[];
   /** Lines to run before the commands: the variables and shell functions that no earlier step has needed. */
   readonly setup?: readonly Words[];
-  /** When not to do it, or what not to do meanwhile. */
+  /** When not to take the step, or what not to do meanwhile. */
   readonly unless?: Words;
-  /** The keys of the plan that it asks to fill in. */
+  /** The keys of the plan that the step asks the user to fill in. */
   readonly keys?: readonly string[];
-  /** Only for a zone or a rack that never comes back. A short answer leaves it out. */
+  /** True if the step is only for a zone or a rack that never comes back. A short answer leaves it out. */
   readonly isFallback?: true;
 }

@@ -5,14 +5,14 @@ import type { Action } from '../../input/formats/scenario/scenario';
 export interface OperationResult {
   readonly what: Action;
   readonly subject: string;
-  /** Null where it is refused, and where it does not end within the horizon. */
+  /** `startsMs` is null if the operation is refused, and `endsMs` if it does not end within the horizon. */
   readonly startsMs: number | null;
   readonly endsMs: number | null;
-  /** Copies that were moved for it, their size, and leaders that were. */
+  /** The number of copies that the operation moved, their size, and the number of leaders that it moved. */
   readonly regions: number;
   readonly bytes: number;
   readonly leaders: number;
-  /** What decides how long it takes, and why it does not start or end. */
+  /** What limits the operation's speed, and why it does not start or end. */
   readonly bottleneck: Words | null;
   readonly blockedBy: Words | null;
 }

@@ -1,4 +1,4 @@
-/** The first line of every answer. */
+/** Defines the outcome of an answer: its mark, its headline and its conditions. */
 
 import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
@@ -18,51 +18,51 @@ export interface Headline {
   readonly status: OutcomeStatus;
   /** At most 80 characters. */
   readonly headline: Words;
-  /** The same in a few words, for a lens. Absent where the headline has no shorter form. */
+  /** The headline in a few words, for a lens. Absent if the headline has no shorter form. */
   readonly short?: Words;
 }
 
 /** One thing that must hold for a tick. */
 export interface Condition {
-  /** The same in every language: `quorums`, `pd`, `objectives.rto`. */
+  /** An id that is the same in every language, such as `quorums`, `pd` or `objectives.rto`. */
   readonly what: string;
   readonly status: OutcomeStatus;
-  /** The assumed facts that could turn it round, by their key in the plan or by the dump that gives them. */
+  /** The assumed facts that could change the status, named by their key in the plan or by the dump that gives them. */
   readonly rests: readonly string[];
-  /** Why it is not `ok`. */
+  /** The reason why the status is not `ok`. */
   readonly reason?: Words;
 }
 
-/** The `what` of the condition that nothing is offline now. It is listed only where it does not hold. */
+/** The `what` of the condition that nothing is offline now. The condition is listed only if it does not hold. */
 export const nowCondition = 'now';
 
-/** The verdict of an answer. Its status is that of the worst condition. `verdict.ts` makes it. */
+/** The verdict of an answer, built by `verdict.ts`. Its status is that of the worst condition. */
 export interface AnswerOutcome extends Headline {
   readonly conditions: readonly Condition[];
-  /** The assumptions that are most likely to turn the verdict round, as a sentence. */
+  /** A sentence on the assumptions that are most likely to change the verdict. */
   readonly assumes?: Words;
 }
 
 /** An outage that the dumps or other output show: Regions without a quorum, or PD without a majority. */
 export interface OutageNowResult {
-  /** Share of the Regions without a quorum, 0..1. */
+  /** The fraction of the Regions without a quorum, from 0 to 1. */
   readonly unavailable: number;
   /** `counted` in a dump of all Regions, `expected` from the placement, or `possible` unless unseen labels prevent it. */
   readonly basis: 'counted' | 'expected' | 'possible';
   readonly isPdLost: boolean;
-  /** The ids of the nodes whose return ends it. */
+  /** The ids of the nodes whose return ends the outage. */
   readonly down: readonly string[];
   readonly sentence: Words;
-  /** The recovery, in order. */
+  /** The steps of the recovery, in order. */
   readonly next: readonly NextStep[];
 }
 
-/** Returns the mark of nodes that are too few from `month` on. Month 0 is today. */
+/** Returns the mark for a shortage of nodes that begins in `month`. Month 0 is today. */
 export function shortageMark(month: number): 'failed' | 'warning' {
   return month === 0 ? 'failed' : 'warning';
 }
 
-/** Returns the mark of one condition of an answer. Undefined where it holds, or is not among them. */
+/** Returns the mark of one condition of an answer, or undefined if the condition holds or is not listed. */
 export function markOf(
   { outcome }: { readonly outcome: AnswerOutcome },
   what: string,
@@ -72,10 +72,13 @@ export function markOf(
 
 const headlineMost = 80;
 
-/** A Chinese character takes two of a terminal's 100 columns, and the mark before the headline takes two. */
+/** The widest headline in a terminal of 100 columns: the mark takes two. A Chinese character is two columns wide. */
 const columnsMost = 98;
 
-/** The headline is the first of the messages that is short enough, else the last one cut. The last one gives the short form. */
+/**
+ * Builds a headline from the first message that is short enough, or else from the last one, truncated. The last
+ * message gives the short form.
+ */
 export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]): Unrendered<Headline> {
   const headline = localized((language) => {
     const texts = choices.map((choice) => render(choice, language));
@@ -102,12 +105,12 @@ function shortMessage({ template, args }: Message): Message {
   return { template: template.short ?? template, args: Object.fromEntries(inner) };
 }
 
-/** `✓ Survives the loss of any one zone`. */
+/** Formats a headline with its mark: `✓ Survives the loss of any one zone`. */
 export function formatOutcome({ status, headline }: Headline): string {
   return `${statusMarks[status]} ${headline}`;
 }
 
-/** `✓ Survives any one zone`: the short form where there is one. */
+/** Formats the short form, if there is one, with its mark: `✓ Survives any one zone`. */
 export function formatShortOutcome({ status, headline, short = headline }: Headline): string {
   return `${statusMarks[status]} ${short}`;
 }

@@ -1,4 +1,4 @@
-/** When a resource counts as busy or overloaded, and how to say it. */
+/** Defines when a resource counts as busy or overloaded, and words that state. */
 
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -6,19 +6,19 @@ import { printShare } from '../../base/units/print';
 import { type Resource, resourceNames } from './resource';
 
 export interface Overload {
-  /** A component, or the node, machine or domain that is busier than the rest of it. */
+  /** A component, or the node, machine or domain that is busier than the rest of the component. */
   readonly scope: string;
   readonly resource: Resource;
-  /** Share of what the nodes that are left have together. */
+  /** The use, as a fraction of the total capacity of the remaining nodes. */
   readonly at: number;
 }
 
-/** Above this share requests queue, whatever it is that is busy. */
+/** The use above which requests queue, for any resource. */
 export const busyShare = 0.8;
 
 const needs = tr('{scope} needs {at} of its {resource}');
 
-/** The resource that is furthest beyond its capacity; nothing where the rest carries the load. */
+/** Returns the resource that is furthest beyond its capacity, or undefined if the remaining nodes carry the load. */
 export function overloadOf({
   overloaded,
 }: {
@@ -27,7 +27,7 @@ export function overloadOf({
   return overloaded.find(({ at }) => at > 1);
 }
 
-/** `TiDB needs 112.5 % of its CPU`. */
+/** Returns a message such as `TiDB needs 112.5 % of its CPU`. */
 export function overloadMessage({ scope, resource, at }: Overload): Message {
   return message(needs, {
     scope: roleName(scope),

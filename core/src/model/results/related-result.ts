@@ -5,6 +5,6 @@ export interface RelatedResult {
   readonly path: string;
   readonly range: Range;
   readonly message: string;
-  /** Present if the same finding holds here too. It has the hashes by which a baseline knows this place. */
+  /** Present if the same finding also applies at this place. Has the hashes that identify the place in a baseline. */
   readonly repeat?: { readonly fingerprint: string; readonly anchor?: string };
 }

@@ -1,4 +1,4 @@
-/** All that a report says, as plain data: whoever shows it needs no engine. */
+/** Defines the contents of a report as plain data, so that showing it needs no engine. */
 
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
@@ -13,11 +13,11 @@ export interface ReportData {
   readonly title: string;
   readonly madeBy: MadeBy;
   readonly clusters: readonly ClusterReport[];
-  /** Files with findings that belong to no cluster above. */
+  /** The files with findings that belong to none of the `clusters`. */
   readonly otherFiles: readonly CheckedFile[];
 }
 
-/** How to get the same report again. */
+/** The information needed to produce the same report again. */
 export interface MadeBy {
   readonly version: string;
   /** The command line that writes this report; absent in an editor. */
@@ -27,15 +27,15 @@ export interface MadeBy {
 /** What dumps and pasted output show of a node. */
 export interface SeenNode {
   readonly id: string;
-  /** Absent where it is up, or not known. */
+  /** Absent if the node is up, or its state is unknown. */
   readonly state?: 'down' | 'leaving' | 'gone';
-  /** The measured share of its disk that is in use. */
+  /** The measured fraction of the node's disk that is in use. */
   readonly fill?: number;
-  /** Its disk is beyond PD's `low-space-ratio`. */
+  /** True if the disk is fuller than PD's `low-space-ratio`. */
   readonly isLowOnSpace?: true;
 }
 
-/** The worst news about a cluster. */
+/** The worst verdict on a cluster. */
 export interface OverallVerdict extends Headline {
   /** The answer that has the details. */
   readonly topic: 'failures' | 'capacity' | 'findings';
@@ -44,67 +44,67 @@ export interface OverallVerdict extends Headline {
 /** The verdict on one objective of the plan, under today's load. */
 export interface ObjectiveVerdict extends OverallVerdict, AnswerOutcome {
   readonly key: string;
-  /** What the headline says, however long. */
+  /** The full text of the headline, without a limit on its length. */
   readonly sentence: Words;
 }
 
 export interface ClusterReport {
-  /** Unique among the clusters of a file. */
+  /** An id that is unique among the clusters of a file. */
   readonly id: string;
   readonly name: string;
   readonly path: string;
   readonly kind: DocumentKind;
-  /** As written, `v8.5.0`. */
+  /** The version as written, such as `v8.5.0`. */
   readonly version: string;
-  /** No file gives the version: the newest LTS is taken. */
+  /** True if no file gives the version, so the newest LTS is assumed. */
   readonly isVersionAssumed?: true;
   readonly topology: TopologyNode;
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];
-  /** Why nobody can say what it survives, where it is a template that is not filled in. */
+  /** For a template that is not filled in: why its survival cannot be judged. */
   readonly unfilled?: string;
-  /** Absent for a template and for a fragment, of which nobody can say what it survives. */
+  /** Undefined for a template or a fragment, whose survival cannot be judged. */
   readonly survive: SurviveResult | undefined;
-  /** What it holds and needs; absent for the same. */
+  /** What the cluster holds and needs. Absent for a template or a fragment. */
   readonly size?: SizeResult;
-  /** Absent for the same. */
+  /** Absent for a template or a fragment. */
   readonly overall?: OverallVerdict;
-  /** Absent where the files have errors. */
+  /** Absent if the files have errors. */
   readonly objectives?: readonly ObjectiveVerdict[];
-  /** What the plan could settle. Absent for a template and for a fragment. */
+  /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
-  /** Says that no store is spare to rebuild a lost one. */
+  /** A sentence that says that no spare store exists to rebuild a lost one. */
   readonly noSpare?: string;
-  /** Adds the nodes that `size` orders. */
+  /** The fix that adds the nodes that `size` orders. */
   readonly order?: FixResult;
-  /** The file that was checked: its own, or the scenario for which it was read. */
+  /** The file that was checked: the cluster's own, or the scenario for which the cluster was read. */
   readonly file: CheckedFile;
-  /** Its plan, policies, dumps and the other files that describe it, where they have findings. */
+  /** The plan, policies, dumps and other files of the cluster that have findings. */
   readonly otherFiles: readonly CheckedFile[];
-  /** The paths and flags that name it to a command. */
+  /** The paths and flags that select this cluster on the command line. */
   readonly input: readonly string[];
   /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
   readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
   /** Another run, which is shown side by side with the first of `simulations`. */
   readonly compared?: SimulateResult;
-  /** Failures and scenarios that were played for this report. */
+  /** The failures and scenarios that were simulated for this report. */
   readonly simulations?: readonly SimulateResult[];
 }
 
-/** The answers that a fact bears on. `writes` is a simulation with writes. */
+/** The answers that a fact affects. `writes` is a simulation with writes. */
 export type ChipTopic = 'failures' | 'capacity' | 'writes';
 
 /** An assumption that a key of the plan can settle. */
 export interface Chip {
-  /** The id of its question: `workload.reads`. */
+  /** The id of the chip's question, such as `workload.reads`. */
   readonly key: string;
-  /** The value that is in use, in a few words: `80 % reads`. */
+  /** The assumed value in a few words, such as `80 % reads`. */
   readonly label: string;
   readonly question: string;
-  /** The `rests` of conditions and the measurements that its answer gives. */
+  /** The `rests` of conditions, and the measurements, that answering the question settles. */
   readonly settles: readonly string[];
-  /** The answers that show it even if no condition rests on it. */
+  /** The answers that show the chip even if no condition rests on it. */
   readonly topics: readonly ChipTopic[];
-  /** The chip of the zones by subnet. A click confirms them, and asks nothing. */
+  /** True for the chip of the zones guessed by subnet. A click confirms them without a question. */
   readonly isGuess?: boolean;
 }

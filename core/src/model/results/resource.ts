@@ -1,10 +1,10 @@
-/** What a cluster can run out of: one list for `size`, `survive` and `simulate`. */
+/** Lists the resources that a cluster can run out of, for `size`, `survive` and `simulate`. */
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Template, tr, trAs } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 
-/** What uses resources, and has its nodes counted. */
+/** A kind of node that uses resources and is counted. */
 export type Component = SizedRole | 'tiflash-write' | 'tiflash-compute';
 
 export type Resource =
@@ -19,7 +19,7 @@ export type Resource =
   | 'restore'
   | 'timestamps';
 
-/** As a sentence names them. */
+/** The names of the resources for use in a sentence. */
 export const resourceNames: Readonly<Record<Resource, Template>> = {
   cpu: tr('CPU'),
   memory: tr('memory'),
@@ -37,15 +37,18 @@ export const resourceNames: Readonly<Record<Resource, Template>> = {
 export interface DecidingLimit {
   readonly component: Component;
   readonly resource: Resource;
-  /** The failure after which it is used most, as `--fail` takes it; null where no failure adds to the use. */
+  /** The failure that raises the use most, in the syntax of `--fail`. Null if no failure raises it. */
   readonly failure: string | null;
-  /** Share that may be used. */
+  /** The fraction that may be used. */
   readonly limit: number;
-  /** The first month in which the use is beyond the limit, also past the horizon: 0 today, null not within 8 years. */
+  /**
+   * The first month in which the use exceeds the limit, even past the horizon. 0 is today, and null is not within 8
+   * years.
+   */
   readonly month: number | null;
-  /** That month in the calendar, `2027-06`; null if it is not known. */
+  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
-  /** `Fullest TiKV disk after one store is lost`. */
+  /** A title, such as `Fullest TiKV disk after one store is lost`. */
   readonly title: Words;
   readonly sentence: Words;
 }

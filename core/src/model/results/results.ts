@@ -1,4 +1,4 @@
-/** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
+/** Defines the JSON of `check`, `survive` and `simulate`. Within a schema version, keys may be added but never renamed. */
 
 import type { Severity } from '../../base/findings/finding';
 import type { Words } from '../../base/messages/rendered';
@@ -25,25 +25,25 @@ export interface CheckResult {
   readonly schema: 'regionwise/check/1';
   readonly files: readonly CheckedFile[];
   readonly summary: CheckSummary;
-  /** Of pasted output: what it does not say. Absent without any. */
+  /** The facts that pasted output lacks. Absent if there are none. */
   readonly warnings?: readonly string[];
-  /** The files that the command line named and that are of no known kind: nothing in them was checked. */
+  /** The files on the command line that are of no known kind. They were not checked. */
   readonly notUnderstood?: readonly string[];
-  /** Of `check --fix`: what was fixed; `files` has what is left. */
+  /** With `--fix`: the findings that were fixed. `files` has the remaining ones. */
   readonly fixed?: readonly FixedResult[];
-  /** Of `check --baseline`: how many findings it knew, and its entries that are no longer met. */
+  /** With `--baseline`: the number of findings in the baseline, and its entries that no longer occur. */
   readonly baseline?: { readonly known: number; readonly stale: readonly BaselineEntry[] };
 }
 
-/** Findings that a project knows of, in `report/baseline.ts`. */
+/** A finding that a project has accepted in its baseline. */
 export interface BaselineEntry {
-  /** Relative to the folder of the baseline, with `/`. */
+  /** The path relative to the baseline's folder, with `/` as the separator. */
   readonly path: string;
   readonly code: string;
   readonly fingerprint: string;
-  /** Older baselines have none. */
+  /** Absent in older baselines. */
   readonly anchor?: string;
-  /** How many of them the file has, from 1. */
+  /** The number of such findings in the file, at least 1. */
   readonly count: number;
 }
 
@@ -51,7 +51,7 @@ export interface FixedResult {
   readonly path: string;
   readonly code: string;
   readonly title: string;
-  /** Where the finding stood before. */
+  /** The range of the finding before the fix. */
   readonly range: Range;
 }
 
@@ -61,9 +61,9 @@ export interface CheckSummary {
   readonly warnings: number;
   readonly information: number;
   readonly hints: number;
-  /** Known findings that are not told: comments, settings and the baseline silence them. */
+  /** The number of findings that comments, settings or the baseline suppress. */
   readonly silenced: number;
-  /** Filled in by the caller that has a clock. */
+  /** The total time. The caller fills it in, because the core has no clock. */
   readonly ms: number;
 }
 
@@ -71,7 +71,7 @@ export interface CheckedFile {
   readonly path: string;
   readonly kind: DocumentKind;
   readonly findings: readonly FindingResult[];
-  /** Milliseconds for this file: reading it, and the rules over its clusters; 0 where nobody has a clock. */
+  /** The milliseconds spent on reading this file and running the rules on its clusters. 0 if the caller has no clock. */
   readonly ms: number;
 }
 
@@ -82,9 +82,9 @@ export interface FindingResult {
   readonly range: Range;
   readonly related: readonly RelatedResult[];
   readonly fixes: readonly FixResult[];
-  /** The same for the same fault, on whatever line it stands: `findings/fingerprint.ts`. */
+  /** A hash that is equal for the same fault on any line. See `findings/fingerprint.ts`. */
   readonly fingerprint: string;
-  /** In `check`: a hash of what it points at, whatever its message says. */
+  /** In `check`: a hash of the text that the finding points at, independent of its message. */
   readonly anchor?: string;
   readonly upstreamPath?: string;
   readonly topic?: string;
@@ -104,28 +104,28 @@ export interface ShareRange {
 }
 
 export interface FailureResult {
-  /** An example: one domain, or two; paths coarse to fine, `zone=z1/rack=r1`, `machine=10.0.0.1`. */
+  /** An example of one or two domains, as paths from coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`. */
   readonly domains: readonly string[];
-  /** How many failures are equivalent to this one, itself included. */
+  /** The number of equivalent failures, including this one. */
   readonly count: number;
-  /** Expected shares of Regions, 0..1. Lost is part of unavailable. */
+  /** The expected fractions of the Regions, from 0 to 1. `lost` is part of `unavailable`. */
   readonly unavailable: number;
   readonly lost: number;
   readonly degraded: number;
-  /** Attainable shares of unavailable Regions. */
+  /** The lowest and highest possible fractions of unavailable Regions. */
   readonly range: ShareRange;
-  /** Give or take, of an unavailable share that comes of a sample of Regions; absent where it is exact. */
+  /** The margin of error if `unavailable` comes from a sample of Regions. Absent if it is exact. */
   readonly spread?: number;
   readonly service: Service;
-  /** For certain: PD is there and finds room to restore every copy, also in TiFlash, no two of them on one machine. */
+  /** True if PD certainly survives and has room to restore every copy, also in TiFlash, with no two on one machine. */
   readonly heals: boolean;
-  /** What PD does with the missing copies, and why not where it does not. */
+  /** How PD repairs the missing copies, or why it does not. */
   readonly healing: Healing;
   /** Resources at 80 % or more, the busiest first. */
   readonly overloaded: readonly Overload[];
   /** The conditions that do not hold after this failure, the worst first. */
   readonly breaches: readonly BreachResult[];
-  /** Where the zones by subnet decide an unknown breach: the worst breach with them, or none. */
+  /** If the zones guessed by subnet decide an unknown breach: the worst breach under that guess, or none. */
   readonly likely?: readonly BreachResult[];
 }
 
@@ -138,17 +138,17 @@ export interface Healing {
     | 'blocked'
     | 'no-quorum'
     | 'unknown';
-  /** Copies of a degraded Region once PD is done, of `replicas`. */
+  /** The number of copies that a degraded Region has once PD is done, out of `replicas`. */
   readonly copies: number;
-  /** Where full disks block the repair: the share of the Regions that stay a copy short. */
+  /** If full disks block the repair: the fraction of the Regions that remain one copy short. */
   readonly lacking?: number;
   readonly reason: Words;
-  /** The other keys are about TiKV. Absent where the failure takes no TiFlash replica. */
+  /** The repair in TiFlash; the other keys describe TiKV. Absent if the failure takes no TiFlash replica. */
   readonly tiflash?: TiflashHealing;
 }
 
 export interface TiflashHealing {
-  /** `unknown`: it is blocked if the failure hits TiFlash nodes of unknown location. */
+  /** `unknown` means that the repair is blocked if the failure includes TiFlash nodes of unknown location. */
   readonly outcome: 'full' | 'blocked' | 'unknown';
   readonly reason: Words;
 }
@@ -156,64 +156,64 @@ export interface TiflashHealing {
 export interface LevelResult {
   readonly level: string;
   readonly count: number;
-  /** Its domains are Pods, of which nobody knows whether two share a Node. */
+  /** True if the domains are Pods, and it is unknown whether two of them share a Node. */
   readonly ofPods?: true;
   readonly failures: readonly FailureResult[];
 }
 
-/** What one place or one process takes along when it fails alone. */
+/** The effect of losing one place or one process alone. */
 export interface LoneResult extends FailureResult {
-  /** The ids of the stores, PD members and TiDB servers that fall, or `s3`. */
+  /** The ids of the stores, PD members and TiDB servers that fail, or `s3`. */
   readonly members: readonly string[];
 }
 
 export interface CutResult {
-  /** An example: one domain, or two, perhaps of different levels. */
+  /** An example of one or two domains, possibly of different levels. */
   readonly domains: readonly string[];
-  /** How many cuts are equivalent to this one, itself included. */
+  /** The number of equivalent cuts, including this one. */
   readonly count: number;
   readonly unavailable: number;
   readonly lost: number;
   readonly service: Service;
 }
 
-/** An answer on one cluster. */
+/** The fields that all answers on one cluster share. */
 export interface Warned {
   readonly outcome: AnswerOutcome;
   /** Absent unless data is offline already. */
   readonly now?: OutageNowResult;
-  /** What it leaves out, since the cluster's files have errors; absent where all could be read. */
+  /** What the answer leaves out because the cluster's files have errors. Absent if everything could be read. */
   readonly warnings?: readonly string[];
-  /** How many errors `check` finds in them; absent without any. */
+  /** The number of errors that `check` finds in the cluster's files. Absent if there are none. */
   readonly errors?: number;
 }
 
 export interface SurviveResult extends Warned {
   readonly schema: 'regionwise/survive/1';
-  /** With `--down` or `--require`. */
+  /** Present with `--down` or `--require`. */
   readonly safety?: Safety;
   readonly cluster: string;
   readonly path: string;
   readonly replicas: number;
   readonly stores: number;
-  /** The ids of the nodes that a file shows as down. Every failure comes on top of theirs. Absent without any. */
+  /** The ids of the nodes that a file shows as down. Every failure is in addition to theirs. Absent if there are none. */
   readonly down?: readonly string[];
   /** `outcome` as whole sentences, and the placement rules that PD does not follow. */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
-  /** Every place and process by itself, for a drawing; only where it is asked for. */
+  /** The failure of each single place and process, for a drawing. Present only on request. */
   readonly alone?: readonly LoneResult[];
-  /** The same for data that policies or ranges of placement rules set apart; absent where there is none. */
+  /** The results for data under its own policies or placement rules. Absent if there is no such data. */
   readonly classes?: readonly DataClassResult[];
-  /** What to tell Regionwise where the answer is not known. */
+  /** The facts to give Regionwise if the answer is unknown. */
   readonly next: readonly NextStep[];
   readonly assumptions: readonly Words[];
 }
 
-/** What data under placement rules of its own survives, as if all data were under them. */
+/** What data under its own placement rules survives, computed as if all data were under those rules. */
 export interface DataClassResult {
-  /** Policies, or groups of rules. */
+  /** The names of the policies or rule groups. */
   readonly names: readonly string[];
   /** The rules in words: `2 voters with zone=z1`. */
   readonly rules: readonly Words[];
@@ -221,7 +221,7 @@ export interface DataClassResult {
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
-  /** What is assumed of where these copies are. */
+  /** The assumptions on where these copies are. */
   readonly assumptions: readonly Words[];
 }
 
@@ -229,50 +229,53 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;
-  /** The path of the scenario file, where one was played. All times count from its first event. */
+  /** The path of the scenario file, if one was simulated. All times count from its first event. */
   readonly scenario?: string;
   readonly seed: number;
-  /** What failed, as given; empty where nothing did. */
+  /** The failure as given. Empty if nothing failed. */
   readonly failure: string;
-  /** The same as people say it: `z2`, `h7`. */
+  /** The readable names of the failed parts, such as `z2` or `h7`. */
   readonly failedNames: readonly string[];
-  /** When the last failure is over; absent where one is for good. */
+  /** The time at which the last failure ends. Absent if a failure is permanent. */
   readonly healsMs?: number;
   readonly horizonMs: number;
-  /** The ids of all processes that fail, and of those that may, since nothing says where they stand. */
+  /** The ids of the processes that fail, and of those that may fail because their location is unknown. */
   readonly failed: readonly string[];
   readonly perhapsFailed: readonly string[];
   /** The components whose unknown location decides the answer, such as `PD`. The figures assume that they stay up. */
   readonly unplaced: readonly string[];
-  /** Share of Regions without any copy left. */
+  /** The fraction of the Regions without any copy left. */
   readonly lost: number;
-  /** The worst one. Absent where none lasts. */
+  /** The worst lasting outage. Absent if no outage lasts. */
   readonly outage?: OutageResult;
   readonly verdict: SimulateVerdict;
-  /** One for each expectation of the scenario, and for each of its `do` events. */
+  /** One result for each expectation of the scenario, and one for each of its `do` events. */
   readonly expect: readonly ExpectationResult[];
   readonly operations: readonly OperationResult[];
-  /** Over the Regions that lost their leader and keep a quorum; null where none did. For each from its loss. */
+  /**
+   * The time from losing a leader to having a new one, over the Regions that keep a quorum. Null if no Region lost
+   * its leader.
+   */
   readonly rtoMs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
-  /** Share of Regions without a quorum or a leader. Whether applications are served is in `client`. */
+  /** The fraction of the Regions without a quorum or a leader. `client` says whether applications are served. */
   readonly unavailable: readonly { readonly tMs: number; readonly share: number }[];
   readonly client: ClientResult;
   readonly load: readonly LoadResult[];
-  /** Null where PD was not there to repair anything. */
+  /** Null if PD was not available to repair anything. */
   readonly repair: RepairResult | null;
   readonly stores: readonly SimulatedStore[];
   readonly absences: readonly Absence[];
   readonly events: readonly SimulatedEvent[];
   readonly drAutoSync?: DrAutoSyncResult;
-  /** Only with TiFlash on S3. */
+  /** Present only with TiFlash on S3. */
   readonly tiflash?: TiflashResult;
-  /** What becomes of TiCDC and monitoring. Absent where there is nothing to say. */
+  /** The effects on TiCDC and monitoring. Absent if there are none. */
   readonly companions?: readonly CompanionLoss[];
-  /** After `do: recover`: the shares of the Regions that may lack confirmed writes, and that came back empty. */
+  /** After `do: recover`: the fractions of the Regions that may lack confirmed writes, and that were recreated empty. */
   readonly recovery?: { readonly forced: number; readonly emptied: number };
-  /** Fill and missing copies over time, for the curves of the report. */
+  /** The fill and the missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
-  /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
+  /** The fill above which PD puts nothing more on a disk. Absent if the amount of data, and so the fill, is assumed. */
   readonly lowSpaceRatio?: number;
   readonly assumptions: readonly Words[];
 }
@@ -285,18 +288,18 @@ export interface CompanionLoss {
 }
 
 export interface ExpectationResult {
-  /** As the scenario has it: `rto < 30 s`. */
+  /** The expectation as the scenario writes it, such as `rto < 30 s`. */
   readonly text: string;
-  /** For people: `time without a leader < 30 s`. */
+  /** The expectation for people, such as `time without a leader < 30 s`. */
   readonly title: Words;
   /** The worst value, for people. */
   readonly got: Words;
   readonly ok: boolean;
-  /** In the scenario file, from 0. */
+  /** The line in the scenario file, counted from 0. */
   readonly line: number;
 }
 
-/** Shares of what the nodes of a component that serve have together. */
+/** The load on a component, as fractions of the total capacity of its serving nodes. */
 export interface LoadResult {
   readonly scope: string;
   readonly resource: Resource;
@@ -307,15 +310,21 @@ export interface LoadResult {
 
 /** What an application sees. */
 export interface ClientResult {
-  /** When requests succeed again as before; null where they do not. */
+  /** The time at which requests succeed again as before. Null if they never do. */
   readonly recoveredMs: TimeRange | null;
-  /** The longest single interruption at the high end, which `objectives.rto` limits. After one failure it is `recoveredMs.high`. */
+  /**
+   * The high estimate of the longest single interruption, which `objectives.rto` limits. After one failure it is
+   * `recoveredMs.high`.
+   */
   readonly longestMs: number | null;
-  /** The share of requests that wait for more than a second, or fail: at the failure, and from each change on. */
+  /** The fraction of the requests that fail or wait for more than a second, at the failure and at each later change. */
   readonly errors: readonly { readonly tMs: number; readonly share: number }[];
-  /** These requests only wait: TiDB's retries outlast the interruption, at the middle of its range. */
+  /** True if the requests in `errors` only wait, because TiDB's retries outlast the middle estimate of the interruption. */
   readonly isWaiting?: true;
-  /** PD members fail, and nothing says which one leads. `errors` and the middle show the case in which the leader fails. */
+  /**
+   * True if PD members fail and the leader is unknown. `errors` and the middle estimate then assume that the leader
+   * fails.
+   */
   readonly isPdLeaderAssumed?: true;
 }
 
@@ -329,7 +338,7 @@ export interface TimeRange {
 export interface SimulateVerdict {
   /** The part of `sentence` that names a restart as the cause of an outage, if it is one. */
   readonly cause?: Words;
-  /** Service returns and carries the load, every operation ends, and all objectives and expectations are met. */
+  /** True if service returns and carries the load, every operation ends, and all objectives and expectations are met. */
   readonly ok: boolean;
   readonly sentence: Words;
   readonly objectives: readonly {
@@ -343,9 +352,9 @@ export interface SimulateVerdict {
 }
 
 export interface RepairResult {
-  /** Null where PD never starts. */
+  /** Null if PD never starts the repair. */
   readonly startsMs: number | null;
-  /** Null where it does not end within the horizon, or never. */
+  /** Null if the repair does not end within the horizon. */
   readonly endsMs: number | null;
   readonly bytes: number;
   readonly regions: number;
@@ -353,12 +362,12 @@ export interface RepairResult {
     readonly reason: string;
     readonly store?: string;
     readonly regions: number;
-    /** The missing copies are TiFlash's. */
+    /** True if the missing copies are TiFlash's. */
     readonly tiflash?: true;
   }[];
   /** The share of the Regions that the repair leaves with two copies on one machine. */
   readonly together: number;
-  /** Where the amount of data is assumed, or labels that decide are not known: what else can be. */
+  /** The possible range of the result, if the amount of data is assumed or deciding labels are unknown. */
   readonly range?: {
     readonly endsMs: { readonly low: number | null; readonly high: number | null };
     readonly bytes: { readonly low: number; readonly high: number };
@@ -367,8 +376,8 @@ export interface RepairResult {
 
 export interface CurvePoint {
   readonly tMs: number;
-  /** Share of Regions that miss a copy, also one on a store that was down before. */
+  /** The fraction of the Regions that lack a copy, including copies on a store that was already down. */
   readonly underReplicated: number;
-  /** Share of each store's disk in use, in the order of `stores`. */
+  /** The used fraction of each store's disk, in the order of `stores`. */
   readonly usedShare: readonly number[];
 }

@@ -5,9 +5,9 @@ export interface Safety {
   readonly answer: 'safe' | 'unsafe' | 'unknown';
   readonly sentence: Words;
   readonly level: string;
-  /** What was given as gone already. */
+  /** The domains that were given as already down. */
   readonly down: readonly string[];
-  /** The domains that must not fail, and those of which it is not known. */
+  /** The domains that must not fail, and those for which that is unknown. */
   readonly unsafe: readonly string[];
   readonly unknown: readonly string[];
 }

@@ -1,23 +1,23 @@
-/** What is left of the components that every query needs, after a failure. */
+/** Describes what a failure leaves of the components that every query needs. */
 
 export interface Service {
   readonly pd: 'quorum' | 'lost' | 'unknown';
-  /** Share of TiDB servers left for certain; 1 where the cluster lists none (then `assumptions` says so). */
+  /** The fraction of the TiDB servers that certainly survive. 1 if the cluster lists none; `assumptions` then says so. */
   readonly tidb: number;
-  /** Share of TiDB servers of which nothing says whether they stand in a failed domain; absent where there is none. */
+  /** The fraction of the TiDB servers that may or may not be in a failed domain. Absent if there are none. */
   readonly tidbUnknown?: number;
-  /** Share of TiFlash nodes left; absent without TiFlash. */
+  /** The fraction of the TiFlash nodes that survive. Absent without TiFlash. */
   readonly tiflash?: number;
-  /** The same for TiProxy as `tidb` and `tidbUnknown`; absent without TiProxy. */
+  /** The equivalents of `tidb` and `tidbUnknown` for TiProxy. Absent without TiProxy. */
   readonly tiproxy?: number;
   readonly tiproxyUnknown?: number;
-  /** The plan says that applications connect through TiProxy. */
+  /** True if the plan says that applications connect through TiProxy. */
   readonly needsTiproxy?: true;
-  /** For certain: PD and TiDB still serve, no Region is without a quorum, and nothing is overloaded. */
+  /** True if it is certain that PD and TiDB still serve, every Region has a quorum, and nothing is overloaded. */
   readonly ok: boolean;
 }
 
-/** Returns the component without which no query succeeds, if it is gone for certain. */
+/** Returns the component that every query needs and that is certainly lost, or undefined if there is none. */
 export function stoppedPart(service: Omit<Service, 'ok'>): 'pd' | 'tidb' | 'tiproxy' | undefined {
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
   if (pd === 'lost') return 'pd';
@@ -25,7 +25,7 @@ export function stoppedPart(service: Omit<Service, 'ok'>): 'pd' | 'tidb' | 'tipr
   return needsTiproxy && tiproxy + tiproxyUnknown === 0 ? 'tiproxy' : undefined;
 }
 
-/** Returns whether no query succeeds, because PD, TiDB or TiProxy is gone for certain. */
+/** Returns true if no query can succeed, because PD, TiDB or TiProxy is certainly lost. */
 export function stopsService(service: Omit<Service, 'ok'>): boolean {
   return stoppedPart(service) !== undefined;
 }

@@ -1,15 +1,15 @@
 import type { Severity } from '../../base/findings/finding';
 import type { CheckedFile, CheckSummary } from './results';
 
-/** Worst first. */
+/** The severities, worst first. */
 export const severities: readonly Severity[] = ['error', 'warning', 'information', 'hint'];
 
-/** `severity` is as bad as `threshold`, or worse. */
+/** Returns true if `severity` is as bad as `threshold`, or worse. */
 export function atLeast(severity: Severity, threshold: Severity): boolean {
   return severities.indexOf(severity) <= severities.indexOf(threshold);
 }
 
-/** How many findings there are of each severity, as the summary of a check has them. */
+/** Counts the findings of each severity, for the summary of a check. */
 export function countBySeverity(
   files: readonly CheckedFile[],
 ): Pick<CheckSummary, 'errors' | 'warnings' | 'information' | 'hints'> {

@@ -1,4 +1,4 @@
-/** The JSON of `size`: plain data, keys may be added and never renamed within a version. */
+/** Defines the JSON of `size`. Within a schema version, keys may be added but never renamed. */
 
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
@@ -15,75 +15,78 @@ export interface SizeResult extends Warned {
   readonly profile: Profile;
   /** What to order, in a sentence. */
   readonly answer: Words;
-  /** The machines to have, by component. */
+  /** The nodes that are needed, by component. */
   readonly needs: readonly Need[];
-  /** The share of sampled futures in which the present nodes are enough until the horizon. Null where load or disks are unknown. */
+  /**
+   * The fraction of sampled futures in which the present nodes are enough until the horizon. Null if load or disks
+   * are unknown.
+   */
   readonly lasts: number | null;
-  /** What the nodes that the files list cost in the month of the horizon. Empty where a machine has no price. */
+  /** The cost of the listed nodes in the last month of the horizon. Empty if a machine has no price. */
   readonly bill: readonly BillLine[];
   /** The code of the currency of all costs. Absent for USD. */
   readonly currency?: string;
-  /** The sum of the middle values of `bill`. Null where that is empty. */
+  /** The sum of the middle values of `bill`. Null if `bill` is empty. */
   readonly costPerMonth: number | null;
   /** The machines to add, the earliest first. */
   readonly additions: readonly Addition[];
-  /** What would narrow the ranges of the counts, the best first. */
+  /** The measurements that would narrow the ranges of the counts, best first. */
   readonly measureNext: readonly Measurement[];
-  /** What reaches its limit first; null where nothing is known of any. */
+  /** The resource that reaches its limit first. Null if no use is known. */
   readonly bottleneck: Bottleneck | null;
-  /** All that was looked at for it, the first to reach its limit first. */
+  /** All uses that were considered for the bottleneck, in the order in which they reach their limits. */
   readonly uses: readonly Use[];
-  /** Whether `objectives.p99` is met on the nodes that are there, in a sentence; null without that objective. */
+  /** A sentence on whether the present nodes meet `objectives.p99`. Null without that objective. */
   readonly latency: Words | null;
-  /** What fills the memory and the disks of the nodes that are there, at the horizon. */
+  /** What fills the memory and the disks of the present nodes at the horizon. */
   readonly budgets: readonly Budget[];
-  /** The same today. */
+  /** What fills the memory and the disks of the present nodes today. */
   readonly budgetsToday: readonly Budget[];
   readonly headroom: Headroom;
-  /** One for each role whose memory the plan has observed. */
+  /** One entry for each role whose memory the plan has observed. */
   readonly memoryUse: readonly MemoryUse[];
-  /** On the nodes that are there. Empty where the amount of data is unknown. */
+  /** The durations of backup, restore and import on the present nodes. Empty if the amount of data is unknown. */
   readonly durations: readonly Duration[];
   readonly figures: readonly Figure[];
   readonly growth: readonly GrowthLimit[];
-  /** The data of the coming months, for a curve; empty where the plan gives no growth. */
+  /** The amount of data in the coming months, for a curve. Empty if the plan gives no growth. */
   readonly forecast: readonly ForecastPoint[];
-  /** The limit that decides when nodes must be added; null where the load or the hardware is unknown. */
+  /** The limit that decides when nodes must be added. Null if the load or the hardware is unknown. */
   readonly curve: LimitCurve | null;
-  /** What to look at before nodes are bought. Absent where there is nothing. */
+  /** Things to check before buying nodes. Absent if there are none. */
   readonly notes?: readonly Words[];
   readonly assumptions: readonly Words[];
 }
 
-/** What the bars and the curve show of a `SizeResult`. `figures` may be only those of storage and hot data. */
+/** The part of a `SizeResult` that the bars and the curve show. `figures` may have only those of storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
-  /** `byMonth` has at least the horizon. */
+  /** The needs. `byMonth` includes at least the month of the horizon. */
   readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth' | 'short' | 'outOfService'> & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
     readonly safeCount?: number | undefined;
   })[];
 }
 
-/** What the nodes in service take today, with the failure that the plan must survive. */
+/** The most that the nodes in service can carry today, with the failure that the plan must survive. */
 export interface Headroom {
-  /** Bytes of `workload.data` at today's QPS. Null where the disks are unknown. */
+  /** The limit on `workload.data` in bytes, at today's QPS. Null if the disks are unknown. */
   readonly data: HeadroomLimit | null;
-  /** `workload.qps` at today's data. Null where neither the cores nor their use are known. */
+  /** The limit on `workload.qps`, at today's data. Null if neither the cores nor their use are known. */
   readonly qps: HeadroomLimit | null;
 }
 
-/** A total, which may be less than today's value, with the resource that sets it. */
+/** A maximum, which may be less than today's value, with the resource that sets it. */
 export interface HeadroomLimit {
   readonly most: Interval;
-  /** Today's value. Null where the plan does not give it. */
+  /** Today's value. Null if the plan does not give it. */
   readonly today: number | null;
   readonly component: Component;
   readonly resource: Resource;
 }
 
-/** A backup and a restore are of the data at the horizon. The import is the first load of today's data. */
+/** The duration of a backup or a restore of the data at the horizon, or of the first import of today's data. */
 export interface Duration {
   readonly what: 'backup' | 'restore' | 'import';
   readonly ms: Interval;
@@ -93,31 +96,31 @@ export interface Duration {
 export interface BillLine {
   /** `traffic`: between zones. `s3`: TiFlash's data. `other`: machines that run nothing that is sized, such as Grafana. */
   readonly what: Component | 'other' | 'traffic' | 's3' | 'backups';
-  /** In the `currency` of the result, or the `costUnit` of a design. */
+  /** The cost in the `currency` of the result, or in the `costUnit` of a design. */
   readonly costPerMonth: Interval;
 }
 
 export interface Figure {
-  /** `storage.perStore`; figures of the other profile end in `@textbook` or `@physical`. */
+  /** A name such as `storage.perStore`. Figures of the other profile end in `@textbook` or `@physical`. */
   readonly name: string;
-  /** `cluster`, a component, `zone=z1`, `machine=10.0.1.5`, `10.0.1.5:20160`. */
+  /** `cluster`, a component, a domain such as `zone=z1` or `machine=10.0.1.5`, or a node such as `10.0.1.5:20160`. */
   readonly scope: string;
   readonly title: string;
-  /** In `unit`: `B`, `count`, `cores`, `share` (0..1), `/s`, `USD/month`. */
+  /** The value in `unit`, which is `B`, `count`, `cores`, `share` (0..1), `/s` or `USD/month`. */
   readonly value: number;
   readonly unit: string;
   readonly low: number;
   readonly high: number;
-  /** For people: `2.7 TB`, `11,940 (11,000–13,000)`. */
+  /** The value for people, such as `2.7 TB` or `11,940 (11,000–13,000)`. */
   readonly text: string;
-  /** `binary` where `text` and the derivation are in GiB. Absent for GB. */
+  /** `binary` if `text` and the derivation are in GiB. Absent for GB. */
   readonly family?: 'binary';
   readonly derivation: Derivation;
 }
 
 export type { Component };
 
-/** What one of them has. */
+/** The hardware of one node. */
 export interface NodeMachine {
   readonly cores: number;
   readonly memoryBytes: number;
@@ -126,51 +129,60 @@ export interface NodeMachine {
 
 /** Nodes to add in one place. */
 export interface NewNodes {
-  /** Of the place and the tier. Each new machine needs a host label of its own besides. */
+  /** The labels of the place and the tier. Each new machine also needs its own host label. */
   readonly labels: Readonly<Record<string, string>>;
   readonly count: number;
-  /** Fewer than `count` where a machine runs several nodes. */
+  /** The number of machines. Less than `count` if a machine runs several nodes. */
   readonly machines: number;
-  /** The node whose hardware and settings they have; null for the first of a component. */
+  /** The node whose hardware and settings the new nodes copy. Null for the first nodes of a component. */
   readonly like: string | null;
 }
 
 export interface Need {
   readonly component: Component;
-  /** All that the files list, also those that are out of service. */
+  /** The number of nodes that the files list, including those that are out of service. */
   readonly present: number;
   readonly outOfService?: OutOfService;
-  /** The total at the horizon, those that are there among them. */
+  /** The total that is needed at the horizon, including the present nodes. */
   readonly count: Interval;
   /** The total that is enough in 80 % of the futures, for this component alone. At least `count.mid`. */
   readonly safeCount: number;
   readonly each: NodeMachine;
-  /** Where the missing nodes go. */
+  /** The missing nodes, by place. */
   readonly add: readonly NewNodes[];
-  /** `failures`: fewer would not survive one; null: the load is not known, and those that are there are counted. */
+  /**
+   * What decides the count. `failures`: fewer nodes would not survive a failure. Null: the load is unknown, so the
+   * present nodes are counted.
+   */
   readonly because: Resource | 'failures' | null;
-  /** Since when those that are there are too few, and whether even with all of them up; null where they are enough. */
+  /**
+   * The month from which the present nodes are too few, and whether that is so even with all nodes up. Null if they
+   * are enough.
+   */
   readonly short: {
     readonly month: number;
     readonly allUp: boolean;
-    /** The loss whose copies find no room, where it is more than a store: `machine`, or a level such as `zone`. */
+    /** The loss whose copies have no room, if it is more than a store: `machine`, or a level such as `zone`. */
     readonly lost?: string;
   } | null;
-  /** What each must have where more of them are no help: one PD leads. Null where it has it. */
+  /**
+   * The size that each node needs if more nodes do not help, as for PD's single leader. Null if the nodes are large
+   * enough.
+   */
   readonly larger: { readonly cores: number } | null;
-  /** The cost of the machines that it needs. A shared machine counts for its most expensive component. Null without prices. */
+  /** The cost of the needed machines. A shared machine counts for its most expensive component. Null without prices. */
   readonly costPerMonth: number | null;
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];
-  /** `9 TiKV (has 6): disk space decides, from month 11 on`. */
+  /** A sentence such as `9 TiKV (has 6): disk space decides, from month 11 on`. */
   readonly sentence: Words;
 }
 
 export interface Addition {
   readonly component: Component;
-  /** The first month in which those that are there are too few; 0 is now. */
+  /** The first month in which the existing nodes are too few. 0 is now. */
   readonly month: number;
-  /** That month in the calendar, `2027-06`; null if it is not known. */
+  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
   readonly more: number;
   /** The total afterwards. */
@@ -181,56 +193,59 @@ export interface Addition {
 }
 
 export interface Measurement {
-  /** Of the plan: `observed.tikvCpu`. */
+  /** The key in the plan, such as `observed.tikvCpu`. */
   readonly key: string;
   readonly component: Component;
-  /** Its count now, and if the measurement confirmed the middle value. */
+  /** The component's count now, and after a measurement that confirms the middle value. */
   readonly before: Interval;
   readonly after: Interval;
   readonly sentence: Words;
 }
 
-/** How much of a resource is used, all nodes up. */
+/** The use of a resource with all nodes up. */
 export interface Use {
   /** A component, or the one node or domain that is used most. */
   readonly scope: string;
   readonly component: Component;
   readonly resource: Resource;
-  /** Share today. */
+  /** The fraction that is used today. */
   readonly use: number;
-  /** Share that may be used. */
+  /** The fraction that may be used. */
   readonly limit: number;
-  /** When it passes its limit: 0 today, null not within the horizon. */
+  /** The month in which the use exceeds its limit. 0 is today, and null is not within the horizon. */
   readonly month: number | null;
 }
 
 export interface Bottleneck extends Use {
-  /** `month` in the calendar, `2027-06`; null if it is not known. */
+  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
-  /** The figure that tells more of it: `tikv.diskUse`. */
+  /** The name of the figure with more detail, such as `tikv.diskUse`. */
   readonly figure: string;
-  /** Of what may be used; above 1 it does not suffice. */
+  /** The use as a fraction of the limit. Above 1, the resource is not enough. */
   readonly share: number;
   readonly sentence: Words;
 }
 
 export interface LimitCurve extends DecidingLimit {
-  /** The first month in which the nodes are too few. It is later than `month` where a repair first fills a disk and then goes on elsewhere. */
+  /**
+   * The first month in which the nodes are too few. It is later than `month` if a repair first fills a disk and then
+   * continues elsewhere.
+   */
   readonly orderMonth: number | null;
-  /** From today on; only today where nothing grows. `ordered` is `use.mid` with the nodes that `needs` adds. */
+  /** The use from today on, or only today's if nothing grows. `ordered` is `use.mid` with the nodes that `needs` adds. */
   readonly points: readonly {
     readonly month: number;
     readonly date: string | null;
     readonly use: Interval;
     readonly ordered?: number;
   }[];
-  /** The middle use after the last point, as far as the longest curve reaches. Only the "before" of a what-if has it. */
+  /** The middle use after the last point, up to the end of the longest curve. Only the "before" side of a what-if has it. */
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
-/** Data in bytes: one copy, before compression. */
+/** The amount of data in one month, in bytes of one copy before compression. */
 export interface ForecastPoint {
-  /** From now. */
+  /** The number of months from now. */
   readonly month: number;
   readonly bytes: number;
   readonly low: number;
@@ -239,20 +254,20 @@ export interface ForecastPoint {
 
 export interface GrowthLimit {
   /**
-   * `lowSpace`: PD places nothing more; `headroom`: the plan's headroom is used up; `regions`: Regions a
-   * store.
+   * `lowSpace`: PD places no more data. `headroom`: the plan's headroom is used up. `regions`: a store has too many
+   * Regions.
    */
   readonly limit: 'lowSpace' | 'headroom' | 'regions';
-  /** The first month in which it is passed; 0: it is passed already. */
+  /** The first month in which the limit is exceeded. 0 if it already is. */
   readonly month: number;
-  /** Whether `month` is 0. */
+  /** True if `month` is 0. */
   readonly reached: boolean;
-  /** That month in the calendar, `2027-06`; null if it is not known. */
+  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
   readonly low: number;
-  /** Null where the most favourable case never reaches it. */
+  /** Null if the most favourable case never reaches the limit. */
   readonly high: number | null;
-  /** The data with which it is reached. */
+  /** The amount of data at which the limit is reached. */
   readonly bytes: number;
   readonly lowBytes: number;
   readonly highBytes: number;
@@ -262,8 +277,8 @@ export interface GrowthLimit {
 /** The nodes of a component that are down or leaving. */
 export interface OutOfService {
   readonly count: number;
-  /** How many of them are down. */
+  /** The part of `count` that is down. */
   readonly down: number;
-  /** From this month on the others are too few; null if they never are. */
+  /** The month from which the remaining nodes are too few. Null if they never are. */
   readonly month: number | null;
 }

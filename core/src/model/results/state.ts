@@ -3,7 +3,7 @@ import type { BreachResult } from './breach-result';
 import type { FailureResult } from './results';
 import { stopsService } from './service';
 
-/** Returns the worst breach of the service. The repair has a mark of its own. */
+/** Returns the worst breach of the service. A breach of the repair is skipped, because it has its own mark. */
 export function serviceBreach<One extends Unrendered<BreachResult>>({
   breaches,
 }: {
@@ -13,8 +13,9 @@ export function serviceBreach<One extends Unrendered<BreachResult>>({
 }
 
 /**
- * The mark of the service after a failure, from best to worst, with `failed` divided by its harm. `overload`: the rest
- * cannot carry the load; `partial`: some requests fail; `outage`: all do; `loss`: some Regions have no copy left.
+ * The states of the service after a failure, from best to worst. The mark `failed` is divided by harm:
+ * `overload`: the remaining nodes cannot carry the load. `partial`: some requests fail.
+ * `outage`: all requests fail. `loss`: some Regions have no copy left.
  */
 export const failureStates = ['ok', 'warning', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
 
@@ -29,8 +30,9 @@ export function failureState(failure: Unrendered<FailureResult>): FailureState {
 }
 
 /**
- * What becomes of TiKV's missing copies. `back`: PD makes them anew; `together`: it does, and two of a Region can end up on
- * one machine; `unknown`: it depends on what the files do not say; `missing`: not all come back.
+ * What happens to TiKV's missing copies. `back`: PD rebuilds them. `together`: PD rebuilds them, but two copies of a
+ * Region can end up on one machine. `unknown`: it depends on facts that the files lack. `missing`: some are not
+ * rebuilt.
  */
 export type Recovery = 'not-needed' | 'back' | 'together' | 'unknown' | 'missing';
 

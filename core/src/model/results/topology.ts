@@ -1,4 +1,4 @@
-/** A cluster as nested failure domains, to be drawn. */
+/** Builds a cluster's tree of nested failure domains, for the drawing. */
 
 import type { Role } from '../../base/facts/roles';
 import type { LineIndex, Position } from '../../base/text/tree/lines';
@@ -13,18 +13,18 @@ export type TopologyKind =
   | 'cluster'
   /** The domain of a location label. */
   | 'label'
-  /** One address. */
+  /** One machine, identified by its address. */
   | 'machine'
-  /** What no label, store or plan places. */
+  /** The nodes that no label, store or plan locates. */
   | 'unplaced'
   /** Pods, whose machines Kubernetes chooses later. */
   | 'unscheduled';
 
 export interface TopologyNode {
   readonly kind: TopologyKind;
-  /** The label's key of a `label`. */
+  /** The label's key, for the kind `label`. */
   readonly level: string;
-  /** The label's value, or the address. Empty where the kind says it all. */
+  /** The label's value, or the address. Empty for kinds that need no name. */
   readonly name: string;
   /** Every spelling by which results name this domain: `zone=z1/host=h1`, `machine=10.0.0.1`. */
   readonly domains: readonly string[];
@@ -35,16 +35,19 @@ export interface TopologyNode {
 export interface TopologyInstance {
   readonly role: Role;
   readonly id: string;
-  /** Of a TiFlash node that has its data in S3. */
+  /** Set for a TiFlash node that has its data in S3. */
   readonly tiflashMode?: 'write' | 'compute';
-  /** How results name its loss alone: `store=10.0.0.1:20160`, `pd=pd-1`; a Pod is its own machine. */
+  /**
+   * The names by which results refer to losing only this instance: `store=10.0.0.1:20160`, `pd=pd-1`. A Pod is also
+   * its own machine.
+   */
   readonly domains: readonly string[];
-  /** Where it stands, in a file of the cluster. */
+  /** The position of the instance in the file `path`. */
   readonly at: Position;
   readonly path: string;
 }
 
-/** Roles that take part in serving data; monitoring is not drawn. */
+/** The roles that are drawn: those that take part in serving data, which monitoring does not. */
 const drawn: readonly Role[] = ['pd', 'tso', 'scheduling', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc'];
 
 interface Building {
@@ -56,7 +59,10 @@ interface Building {
   readonly instances: TopologyInstance[];
 }
 
-/** The cluster's tree: location labels coarse to fine, then machines. A machine without labels is in the zone of its subnet. `linesOf`: line starts by path. */
+/**
+ * Returns the cluster's tree: location labels from coarse to fine, then machines. A machine without labels is placed
+ * in the zone of its subnet. `linesOf` has the line index of each file, by path.
+ */
 export function topologyOf(cluster: Cluster, linesOf: ReadonlyMap<string, LineIndex>): TopologyNode {
   const root = building('cluster', '', cluster.name);
   const levels = cluster.replication.locationLabels.value;
@@ -86,8 +92,8 @@ function domainsOf({ role, id, name, host }: Instance): string[] {
 }
 
 /**
- * The machine, made on first use, below the domains of the instance's labels as deep as they are known. Where
- * labels name machines alone, a machine without one still is a place of its own.
+ * Returns the tree node of an instance's machine, below its known domains, and creates the node on first use. If the
+ * labels name only machines, a machine without a label is still its own place.
  */
 function homeOf(
   root: Building,
@@ -111,7 +117,7 @@ function homeOf(
   return child(home, 'machine', '', address, `machine=${address}`);
 }
 
-/** PD compares labels without case, and so do we: `Z1` and `z1` are one domain. */
+/** Returns a child, and creates it on first use. As in PD, names are case-insensitive: `Z1` and `z1` are one domain. */
 function child(
   parent: Building,
   kind: TopologyKind,
@@ -136,7 +142,7 @@ function finished(node: Building, finest: string | undefined): TopologyNode {
   const { kind, level, name, domains, instances } = node;
   const children = [...node.children.values()].map((below) => finished(below, finest)).sort(placedFirst);
   const [only] = children;
-  // A domain of the finest label that is one machine is drawn as one box, known by both names.
+  // A domain of the finest label that is one machine is drawn as one box, with both names.
   const isMachine = level === finest && children.length === 1 && only?.kind === 'machine';
   if (isMachine && instances.length === 0) {
     return { ...only, kind, level, name, domains: [...domains, ...only.domains] };
@@ -144,7 +150,7 @@ function finished(node: Building, finest: string | undefined): TopologyNode {
   return { kind, level, name, domains, children, instances };
 }
 
-/** What stands nowhere is drawn last; otherwise the order is the file's. */
+/** Sorts the nodes without a location last, and otherwise keeps the file's order. */
 function placedFirst(a: TopologyNode, b: TopologyNode): number {
   const last = (node: TopologyNode) => (node.kind === 'unplaced' || node.kind === 'unscheduled' ? 1 : 0);
   return last(a) - last(b);

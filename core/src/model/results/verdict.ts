@@ -1,28 +1,28 @@
-/** Makes the verdict of every answer from its conditions. */
+/** Builds the verdict of every answer from its conditions. */
 
 import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { joined, paragraph, punctuation } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
 
-/** A fact that no file gives, and that a condition takes for granted. */
+/** A fact that no file gives, and that a condition assumes. */
 export interface Assumption {
-  /** Its keys in the plan, or the dump that gives it. */
+  /** The keys in the plan, or the dump, that would give the fact. */
   readonly sources: readonly string[];
-  /** A clause that follows "Assumes that". Only an assumption that has one stays in view. */
+  /** A clause that follows "Assumes that". Only an assumption with a clause is shown with the verdict. */
   readonly clause?: Message;
 }
 
-/** Why a condition does not simply hold. */
+/** The reason why a condition is not `ok`. */
 export interface Trouble {
   readonly status: Exclude<OutcomeStatus, 'ok'>;
-  /** The fullest wording first. */
+  /** The wordings, longest first. */
   readonly headlines: readonly Message[];
-  /** Among troubles of one status, the heaviest makes the headline, and then the first. Default 0. */
+  /** Among troubles of one status, the highest weight gives the headline, and the first wins a tie. Default: 0. */
   readonly weight?: number;
-  /** The share of a limit that is needed, where the trouble is about one. It tells two troubles of one status apart. */
+  /** The needed fraction of a limit, if the trouble is about a limit. It ranks two troubles of the same status. */
   readonly amount?: number;
-  /** Of an unknown trouble that the zones by subnet decide: whether the condition holds with them. */
+  /** For an unknown trouble that the zones guessed by subnet decide: true if the condition holds under that guess. */
   readonly likelyHolds?: boolean;
 }
 
@@ -33,10 +33,10 @@ export interface Check {
   readonly rests?: readonly Assumption[];
 }
 
-/** From the best to the worst. */
+/** The statuses from best to worst. */
 const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'];
 
-/** More assumptions than this are not read. */
+/** The most assumptions that a verdict shows. Readers skip longer lists. */
 const shownMost = 3;
 
 const assumes = tr('Assumes that {clauses}.');
@@ -49,7 +49,10 @@ export function isWorse(status: OutcomeStatus, than: OutcomeStatus): boolean {
   return statuses.indexOf(status) > statuses.indexOf(than);
 }
 
-/** The worst trouble gives the mark and the headline. `good` is the headline where all conditions hold. */
+/**
+ * Returns the verdict. The worst trouble gives the mark and the headline, and `good` is the headline if all
+ * conditions hold.
+ */
 export function verdictOf(checks: readonly Check[], good: readonly Message[]): Unrendered<AnswerOutcome> {
   const rank = ({ status }: Trouble) => statuses.indexOf(status);
   const [worst] = checks
@@ -64,7 +67,10 @@ export function verdictOf(checks: readonly Check[], good: readonly Message[]): U
   };
 }
 
-/** Adds a condition to a verdict. It takes over the headline if it is worse than all others, or with `leads` as bad. */
+/**
+ * Adds a condition to a verdict. The condition gives the headline if it is worse than all others or, with `leads`,
+ * equally bad.
+ */
 export function withCheck(
   outcome: Unrendered<AnswerOutcome>,
   check: Check,
@@ -78,7 +84,7 @@ export function withCheck(
   return { ...headlineOf(status, ...headlines), conditions, ...kept };
 }
 
-/** Returns a verdict as whole sentences: the reason of each failed condition, or the headline where none has failed. */
+/** Returns a verdict as whole sentences: the reason of each failed condition, or the headline if none has failed. */
 export function verdictSentence({ headline, conditions }: Unrendered<AnswerOutcome>): Message {
   const reasons = conditions.flatMap(({ status, reason }) => (status === 'failed' && reason) || []);
   const clauses = withoutRepeats(reasons.length === 0 ? [headline] : reasons);

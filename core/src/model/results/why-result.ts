@@ -1,4 +1,4 @@
-/** The JSON of `why`: plain data, keys may be added and never renamed within a version. */
+/** Defines the JSON of `why`. Within a schema version, keys may be added but never renamed. */
 
 import type { Words } from '../../base/messages/rendered';
 import type { Figures } from '../../engines/placement/trace';
@@ -11,20 +11,20 @@ export interface WhyResult extends Warned {
   readonly path: string;
   /** What was asked, in words. */
   readonly question: Words;
-  /** Failure domains that are taken to be gone, as given. */
+  /** The failure domains that are treated as lost, as given. */
   readonly failed: readonly string[];
-  /** `ok`: PD can do all that it should; nothing is in the way. */
+  /** `ok` is true if nothing prevents PD from doing its work. */
   readonly verdict: { readonly ok: boolean; readonly sentence: Words };
-  /** What to do now, in order; none where nothing is stuck. */
+  /** What to do now, in order. Empty if nothing is stuck. */
   readonly next: readonly NextStep[];
-  /** Exactly one of these three. */
+  /** Exactly one of `overall`, `store` and `region` is present. */
   readonly overall?: OverallWhy;
   readonly store?: StoreWhy;
   readonly region?: RegionWhy;
   readonly assumptions: readonly Words[];
 }
 
-/** What a filter of PD says of a store. */
+/** The reason why a filter of PD rejects a store. */
 export interface RefusalResult {
   readonly code: string;
   readonly filter: string;
@@ -34,43 +34,46 @@ export interface RefusalResult {
 
 export interface StoreName {
   readonly id: number;
-  /** `ADDR:PORT`; a store that PD does not know has its id here. */
+  /** `ADDR:PORT`, or the store's id if PD does not have the store. */
   readonly address: string;
 }
 
-/** Why PD makes operators, or makes none. */
+/** The reasons why PD creates operators, or creates none. */
 export interface OverallWhy {
   readonly regions: RegionCounts;
-  /** What keeps Regions from what they want, the most first. */
+  /** The reasons that keep Regions from meeting their rules, most frequent first. */
   readonly blockedBy: readonly BlockedBy[];
-  /** What is wrong with settings, rules and stores, whether a Region feels it yet or not. */
+  /** The problems in settings, rules and stores, whether or not they affect a Region yet. */
   readonly obstacles: readonly Obstacle[];
   readonly schedulers: readonly SchedulerWhy[];
 }
 
-/** Regions of the cluster, or of a dump that lists only some. After a failure PD has had the time to do what it can. */
+/** The Regions of the cluster, or of a partial dump. After a failure, the counts assume that PD has done all it can. */
 export interface RegionCounts {
-  /** `dump`: the Regions of a dump; `made`: no dump lists them, and they stand as PD’s rules and balancing leave them. */
+  /**
+   * `dump`: the Regions come from a dump. `made`: they are generated, and placed as PD’s rules and balancing would
+   * leave them.
+   */
   readonly source: 'dump' | 'made';
   readonly count: number;
-  /** Those that are as the rules want them. */
+  /** The number of Regions that satisfy their rules. */
   readonly well: number;
-  /** Those for which PD makes an operator; after a failure those that get back what they lost. */
+  /** The number of Regions for which PD creates an operator. After a failure, those whose lost copies are rebuilt. */
   readonly helped: number;
-  /** Those that want something and do not get it. */
+  /** The number of Regions that need a change that PD cannot make. */
   readonly stuck: number;
 }
 
 export interface BlockedBy {
   readonly reason: string;
   readonly regions: number;
-  /** What would pass by itself: a busy store, a limit. */
+  /** True if the cause ends by itself, such as a busy store or a limit. */
   readonly isTemporary: boolean;
   readonly rule?: string;
-  /** The store that would have to take the peer but for this. */
+  /** The store that would receive the peer without this cause. */
   readonly store?: StoreName;
   readonly sentence: Words;
-  /** One of the Regions: its id in the dump, or its stores, the leader's with a star. */
+  /** One affected Region: its id in the dump, or its stores with a star on the leader's. */
   readonly example: string;
 }
 
@@ -79,7 +82,7 @@ export interface Obstacle {
   readonly sentence: Words;
   readonly store?: StoreName;
   readonly rule?: string;
-  /** As `pd-ctl scheduler add` or `remove` takes it. */
+  /** The scheduler's name for `pd-ctl scheduler add` or `remove`. */
   readonly scheduler?: string;
 }
 
@@ -87,7 +90,7 @@ export interface SchedulerWhy {
   readonly name: string;
   readonly isIdle: boolean;
   readonly sentence: Words;
-  /** What it would do next, of what is equally right. */
+  /** The equally valid moves from which the scheduler would choose its next one. */
   readonly moves: readonly OperatorWhy[];
 }
 
@@ -98,7 +101,7 @@ export interface OperatorWhy {
   readonly steps: readonly Words[];
 }
 
-/** What PD would have a store do. */
+/** What PD would move to or from a store, and what prevents it. */
 export interface StoreWhy extends StoreName {
   readonly role: string;
   readonly state: string;
@@ -112,15 +115,15 @@ export interface StoreWhy extends StoreName {
   readonly givesPeers: readonly RefusalResult[];
   readonly givesLeaders: readonly RefusalResult[];
   readonly rules: readonly RuleOfStore[];
-  /** Peers a minute by `pd-ctl store limit`; null where there is no limit. */
+  /** The peers a minute from `pd-ctl store limit`. Null if there is no limit. */
   readonly limits: { readonly addPeer: number | null; readonly removePeer: number | null };
   readonly schedulers: readonly SchedulerWhy[];
-  /** Every store that holds Regions, this one among them, by Region score. */
+  /** Every store that holds Regions, including this one, sorted by Region score. */
   readonly scores: readonly StoreScores[];
 }
 
 export interface RuleOfStore {
-  /** `pd/default`. */
+  /** The rule's group and id, such as `pd/default`. */
   readonly rule: string;
   readonly role: string;
   readonly count: number;
@@ -133,23 +136,23 @@ export interface StoreScores extends StoreName {
   readonly regionScore: number;
   readonly leaders: number;
   readonly peers: number;
-  /** Null where the size of the disk is not known. */
+  /** Null if the size of the disk is unknown. */
   readonly usedShare: number | null;
-  /** What keeps it from taking a peer, by code. */
+  /** The codes of the filters that keep the store from receiving a peer. */
   readonly refusedBy: readonly string[];
 }
 
-/** How a Region stands to its rules, and what PD would do. */
+/** How well a Region fits its rules, and what PD would do. */
 export interface RegionWhy {
-  /** Null for one that was described. */
+  /** Null for a Region that the user described instead of naming its id. */
   readonly id: number | null;
   readonly peers: readonly PeerWhy[];
   readonly satisfied: boolean;
-  /** Of the replication settings alone where placement rules are off. */
+  /** The fit of each rule. If placement rules are off, only the replication settings are listed. */
   readonly rules: readonly RuleWhy[];
-  /** Addresses of peers that no rule needs. */
+  /** The addresses of the peers that no rule needs. */
   readonly orphans: readonly string[];
-  /** Of equal right: PD makes one of them. */
+  /** Equally valid operators, of which PD creates one. */
   readonly operators: readonly OperatorWhy[];
   readonly waiting: 'temporary' | 'no-store' | null;
   /** What the checkers tried and why it failed, as a tree. */
@@ -172,7 +175,7 @@ export interface RuleWhy {
   readonly wrongRole: readonly string[];
   readonly isolationScore: number;
   readonly sentence: Words;
-  /** Every store as a place for one copy more. */
+  /** Every store, judged as a target for one more copy. */
   readonly stores: readonly TargetWhy[];
 }
 

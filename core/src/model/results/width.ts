@@ -1,6 +1,6 @@
 import type stringWidth from 'string-width';
 
-/** The bundler resolves this. Unlike an import, it runs the module only at the first call. */
+/** The bundler resolves this call. Unlike an import, it runs the module only on first use. */
 declare const require: (name: 'string-width') => { readonly default: typeof stringWidth };
 
 // `string-width` takes tens of milliseconds to set up its segmenter and emoji tables. The characters of our own
@@ -8,13 +8,13 @@ declare const require: (name: 'string-width') => { readonly default: typeof stri
 const chinese = /[、-】一-鿿！-～]/g;
 const narrow = /^[ -~\u00a0-¬®-ÿ‐-‧←-⋿─-◯✓✕✖✗Δμ]*$/;
 
-/** Columns that a text takes in a terminal. Colour codes take none. */
+/** Returns the number of columns that a text takes in a terminal. Colour codes take none. */
 export function width(text: string): number {
   const simple = plain(text).replace(chinese, '  ');
   return narrow.test(simple) ? simple.length : require('string-width').default(text);
 }
 
-/** A text without its colour codes. */
+/** Removes the colour codes from a text. */
 function plain(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape character is what colours start with
   return text.replace(/\u001b\[\d*m/g, '');
@@ -28,7 +28,7 @@ export function padStart(text: string, columns: number): string {
   return ' '.repeat(Math.max(0, columns - width(text))) + text;
 }
 
-/** A text in lines of so many columns, broken at blanks and between Chinese characters. */
+/** Wraps a text into lines of at most `columns` columns, breaking at spaces and between Chinese characters. */
 export function wrapped(text: string, columns: number): string[] {
   const pieces =
     text.match(/ *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|[^ \u3041-\u9fff]+)/gu) ?? [];
@@ -43,7 +43,7 @@ export function wrapped(text: string, columns: number): string[] {
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
 
-/** A text of at most so many columns. One that is cut ends with an ellipsis. */
+/** Truncates a text to at most `columns` columns. A truncated text ends with an ellipsis. */
 export function shortened(text: string, columns: number): string {
   if (width(text) <= columns) return text;
   let kept = '';

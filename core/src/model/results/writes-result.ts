@@ -1,9 +1,12 @@
-/** What the JSON of `simulate` has besides where data is written. Bytes are of one copy before compression, unless they are on a disk. */
+/**
+ * Defines the extra JSON of `simulate` for a simulation with writes. Bytes count one copy before compression, unless
+ * they are on a disk.
+ */
 
 import type { Words } from '../../base/messages/rendered';
 import type { DecidingLimit } from './resource';
 
-/** What keeps the cluster from taking all writes. */
+/** The limit that keeps the cluster from accepting all writes. */
 export type WriteLimit =
   | 'hot-region'
   | 'disk-bandwidth'
@@ -13,9 +16,9 @@ export type WriteLimit =
   | 'disk-space'
   | 'unavailable';
 
-/** All of these keys are there, or none. */
+/** The extra keys. Either all are present, or none. */
 export interface WrittenResult {
-  /** With a point at 0, at every event and at the end; at most 500. */
+  /** At most 500 points, including one at 0, at every event and at the end. */
   readonly series: readonly SeriesPoint[];
   readonly writes: WritesResult;
   readonly splits: number;
@@ -25,15 +28,15 @@ export interface WrittenResult {
 export interface SeriesPoint {
   readonly tMs: number;
   readonly regions: number;
-  /** The sum over the TiKV disks, and the share of the fullest one that is in use. */
+  /** `usedBytes` is the sum over the TiKV disks, and `fullest` the used fraction of the fullest disk. */
   readonly usedBytes: number;
   readonly fullest: number;
-  /** Bytes a second that applications send, and that the cluster accepts. */
+  /** The bytes a second that applications send, and that the cluster accepts. */
   readonly offered: number;
   readonly written: number;
   /** The share of `written` whose leader is on the busiest store; 0 without writes. */
   readonly hottest: number;
-  /** The same share for each store, in the order of `stores`. */
+  /** The fraction of `written` that each store leads, in the order of `stores`. */
   readonly leads: readonly number[];
   /** The most bytes that wait for compaction on one store. */
   readonly backlogBytes: number;
@@ -42,22 +45,25 @@ export interface SeriesPoint {
 export interface WritesResult {
   readonly offeredBytes: number;
   readonly acceptedBytes: number;
-  /** What held most back; null where all was accepted. */
+  /** The limit that held back the most writes. Null if all writes were accepted. */
   readonly limit: WriteLimit | null;
-  /** Only where that is the CPU of TiDB, and not of TiKV. */
+  /** Present only if the limit is the CPU of TiDB, and not of TiKV. */
   readonly component?: 'tidb';
-  /** When the first store is low on space for PD, and when the first write is refused for lack of space. */
+  /** The times at which PD first sees a store as low on space, and at which the first write is refused for lack of space. */
   readonly lowSpaceMs: number | null;
   readonly fullMs: number | null;
-  /** The table with a Region that took more than a store's share of all writes for the longest time, and its last leader. */
+  /**
+   * The table whose Region received more than one store's share of all writes for the longest time, and that Region's
+   * last leader.
+   */
   readonly hot: { readonly table: string; readonly store: string } | null;
-  /** What a reader needs to understand these figures, as sentences. Absent where there is nothing. */
+  /** Sentences that explain these figures. Absent if there are none. */
   readonly notes?: readonly Words[];
-  /** Only where the plan's growth is all that happens: the limit that `size` finds first. */
+  /** The limit that `size` finds first. Present only if the plan's growth is the only event. */
   readonly growth?: DecidingLimit;
 }
 
-/** The Regions that a store missed writes of, by how it caught up when it returned. */
+/** The numbers of Regions whose writes a store missed, by how it caught up when it returned. */
 export interface CatchUp {
   readonly byLog: number;
   readonly bySnapshot: number;

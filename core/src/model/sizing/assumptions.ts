@@ -1,4 +1,4 @@
-/** What sizing takes for granted, in the reader's language. */
+/** The messages for the assumptions of sizing. */
 import { tr } from '../../base/messages/message';
 
 export const assumed = {
@@ -88,7 +88,7 @@ export const assumed = {
   ),
 };
 
-/** Where a value comes from, as a derivation says it. */
+/** The sources of a value, as a derivation names them. */
 export const sources = {
   plan: tr('plan'),
   converted: tr('plan, with an assumed factor'),

@@ -1,4 +1,7 @@
-/** What the formulas of cost take from the month that is billed. Machines, S3 and traffic must be of the same one. */
+/**
+ * Collects the inputs of the cost formulas for one month. Machines, S3 and traffic must all be billed for the same
+ * month.
+ */
 
 import type { GivenValue } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
@@ -7,14 +10,14 @@ import { grown } from './growing';
 import { lazily } from './intervals';
 import { isDisaggregated } from './subject';
 
-/** The inputs for the bill of `month`, from now. */
+/** Returns the inputs for the bill `month` months from now. */
 export function billedMonthInputs(
   { subject, sheet, growing }: Demand,
   month: number,
 ): [string, GivenValue][] {
   const source = month === 0 ? sources.plan : sources.grown;
   const objects = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
-  // A share a year adds more bytes each month, and bytes a day do not.
+  // Growth in percent adds more bytes each month, and growth in bytes a day does not.
   const isCompounded = subject.plan?.workload.growth?.value.dimension === 'growth';
   const objectBytes = lazily((end) => (objects === undefined ? 0 : grown(objects, growing.data, month, end)));
   return [

@@ -1,4 +1,4 @@
-/** Which of TiProxy and TiCDC a cluster has or its plan asks for, and what the plan says of their load. */
+/** Determines whether a cluster has or needs TiProxy and TiCDC, and what the plan says about their load. */
 
 import type { CompanionRole } from '../../base/facts/hardware';
 import { atLeast } from '../../base/facts/versions';
@@ -7,7 +7,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { sources } from './assumptions';
 import type { Subject } from './subject';
 
-/** The companions that the plan asks for. */
+/** Returns the companions that the plan asks for. */
 export function askedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[] {
   return [
     ...(plan?.proxy === undefined ? [] : (['tiproxy'] as const)),
@@ -15,13 +15,16 @@ export function askedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[]
   ];
 }
 
-/** Whether the workload puts a load on it. All queries pass a TiProxy, but only the plan knows what TiCDC reads. */
+/**
+ * Returns true if the workload puts load on a companion. All queries pass through a TiProxy, but only the plan says
+ * what TiCDC reads.
+ */
 export function isLoaded({ plan, shapes }: Subject, role: CompanionRole): boolean {
   const isThere = role === 'tiproxy' && plan !== undefined && shapes.tiproxy.count > 0;
   return isThere || askedCompanions(plan).some((asked) => asked === role);
 }
 
-/** The formulas take all writes for changes, and a TiCDC of v6.5 or later. */
+/** Returns the overrides for TiCDC. By default, the formulas treat all writes as changes, and assume TiCDC v6.5 or later. */
 export function changefeedOverrides({ cluster, plan }: Subject): Override[] {
   const rows = plan?.workload.cdc?.value;
   if (rows === undefined) return [];

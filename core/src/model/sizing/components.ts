@@ -1,4 +1,4 @@
-/** The components whose machines are counted, and those that the topology has of each. */
+/** Names the components whose machines are counted, and finds the instances of each. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -19,7 +19,7 @@ export const componentNames: Readonly<Record<Component, string>> = {
   monitoring: 'Prometheus',
 };
 
-/** A scope of a figure: components by their names, the others as they are. */
+/** Returns the display name of a figure's scope: a component or a failure domain. */
 export function scopeName(scope: string): string {
   const names: Readonly<Record<string, string>> = componentNames;
   return names[scope] ?? partName(scope);
@@ -35,7 +35,10 @@ export function componentOf({
   return sizedRoles.find((one) => one === role);
 }
 
-/** The component as the capacity judge sees it. Monitoring takes no part of the workload: only its budgets judge it. */
+/**
+ * Returns a node's component for the capacity judge. Monitoring has none: it carries no workload, and only its
+ * budgets judge it.
+ */
 export function loadedComponentOf(node: Pick<Instance, 'role' | 'tiflashMode'>): Component | undefined {
   return node.role === 'monitoring' ? undefined : componentOf(node);
 }

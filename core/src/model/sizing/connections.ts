@@ -1,12 +1,12 @@
-/** How many connections of clients the TiDB servers accept. */
+/** Reads how many client connections the TiDB servers accept. */
 
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
 
 /**
- * The limit of each TiDB server; nothing where it has none, which is the default.
- * Source: TiDB documentation, tidb-configuration-file: `max-server-connections`, since v6.2.0 `instance.max_connections`.
+ * Returns a function that gives a TiDB server's limit, or undefined for no limit, which is the default. Source: TiDB
+ * documentation, tidb-configuration-file: `max-server-connections`, since v6.2.0 `instance.max_connections`.
  */
 export function connectionLimits(cluster: Cluster): (server: Instance) => number | undefined {
   const settingsOf = instanceSettings(cluster, 'tidb');
@@ -16,7 +16,7 @@ export function connectionLimits(cluster: Cluster): (server: Instance) => number
   };
 }
 
-/** The mean over the servers; nothing unless each has a limit. */
+/** Returns the mean limit of the servers, or undefined unless each has a limit. */
 export function meanConnectionLimit(cluster: Cluster): number | undefined {
   const limits = cluster.instances.filter(({ role }) => role === 'tidb').map(connectionLimits(cluster));
   if (limits.length === 0 || !limits.every((limit) => limit !== undefined)) return undefined;

@@ -1,4 +1,4 @@
-/** The cores that a process may run on. */
+/** Determines the cores that a process may run on. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -10,14 +10,14 @@ import { machineOf } from './components';
 
 /** Cores that all processes of a machine with the same key share. */
 export interface CorePool {
-  /** Undefined for a quota, which is the process’s own. */
+  /** Undefined for a quota, which applies to one process only. */
   readonly key: string | undefined;
   readonly cores: number;
 }
 
 /**
- * The machine's cores, those that `numa_node` or `numa_cores` pin the process to, and its own quota. All of them limit it.
- * Empty where no file gives any.
+ * Returns all pools that limit a process: the machine's cores, those that `numa_node` or `numa_cores` pin it to, and
+ * its own quota. Empty if no file gives any.
  */
 export const corePools = remembered((instance: Instance): readonly CorePool[] => {
   const { cpuCores, machineCores } = instance.resources;
@@ -48,7 +48,7 @@ function pinnedCores({ node, resources: { machineCores, numaNodes } }: Instance)
   return { key: `numa ${nodes}`, cores: machineCores.value * share };
 }
 
-/** Entries of a list of numactl, such as `0-3,8`. NaN for other text. */
+/** Counts the entries in a numactl list, such as `0-3,8`. Returns NaN for other text. */
 function listLength(list: string): number {
   return sum(
     list.split(',').map((part) => {

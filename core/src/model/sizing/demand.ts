@@ -1,4 +1,7 @@
-/** What a workload asks of each component in total, by the formulas of a profile. `model/capacity` puts it on nodes. */
+/**
+ * Computes the demand: what a workload needs from each component in total, by the formulas of a profile.
+ * `model/capacity` divides it among the nodes.
+ */
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -26,11 +29,11 @@ import { diskSpace, type Source, type Work, work, workOfParts } from './work';
 export interface Demand extends FilledSheet {
   readonly subject: Subject;
   readonly growing: Growing;
-  /** Only what is known. */
+  /** The works whose load is known. A work is the demand of one component for one resource. */
   readonly works: readonly Work[];
 }
 
-/** The demand by the formulas of `profile`. Ranges are sampled only when they are read. */
+/** Returns the demand by the formulas of `profile`. Ranges are sampled only when they are read. */
 export function demandOf(
   subject: Subject,
   profile = subject.profile,
@@ -44,7 +47,7 @@ export function demandOf(
   return { subject, sheet, assumptions, growing, works };
 }
 
-/** The demand of a cluster in each of `count` seeded samples of its ranges, the growth included. Only the works differ. */
+/** Returns the demand in each of `count` seeded samples of all ranges, including the growth. Only the works differ. */
 export function futuresOf(demand: Demand, count: number): Demand[] {
   const { subject, sheet: whole } = demand;
   const { plan } = subject;
@@ -61,7 +64,10 @@ export function futuresOf(demand: Demand, count: number): Demand[] {
   });
 }
 
-/** The textbook has no formulas for measurements of the CPUs, and they count more than the plan's profile. */
+/**
+ * Returns the physical sheet for a textbook plan with measured CPUs. The textbook has no formulas for measurements,
+ * which take priority.
+ */
 function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): Sheet | undefined {
   const { plan } = subject;
   const isMeasured = (plan?.observed.tidbCpu ?? plan?.observed.tikvCpu) !== undefined;
@@ -92,7 +98,7 @@ function dataWorks(source: Source): Work[] {
     sheet,
     subject: { stores, replicas, copies, measured },
   } = source;
-  // Measurements are of the copies that exist. The formulas count all that the rules ask for.
+  // Measurements cover the copies that exist, but the formulas count all copies that the rules ask for.
   const peers = {
     grows: 'data',
     copied: 1,
@@ -121,7 +127,8 @@ function restoreWorks(source: Source): Work[] {
   const snapshot = sheet.value('snapshot_today');
   const seconds = goalMs / 1000 - (sheet.value('restore_start')?.mid ?? 0);
   const most = sheet.value('restore_speed_most')?.mid ?? 0;
-  // More stores do not restore faster than `most`. Where even that misses the goal today, none is worth ordering.
+  // No number of stores restores faster than `most`. If even that speed misses the goal today, no store is worth
+  // ordering.
   if (snapshot === undefined || snapshot.mid >= most * seconds) return [];
   const rate = lazily((end) => snapshot[end] / seconds);
   const usual = sheet.value('restore_speed')?.mid;
@@ -137,7 +144,7 @@ function cpuWorks(source: Source): Work[] {
     subject: { plan, copies, observedOn },
   } = source;
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  // The physical formulas include the reserve. The textbook's queries of a server take all of it.
+  // The physical formulas include the CPU reserve. The textbook's QPS for a server uses the whole CPU.
   const busy = sheet.value('cpu_limit')?.mid;
   const cpu = (role: SizedRole, measured?: Planned<'share'>) => ({
     factor: busy ?? 1,
@@ -168,8 +175,9 @@ function cpuWorks(source: Source): Work[] {
 }
 
 /**
- * The formulas count the cost of a query on the middle node, and small nodes get less done with each core. Each node
- * pays by its own cores, so that new machines do not change the cost on the others. A formula of the plan is taken as it is.
+ * Returns the factor on a query's cost by a node's cores. The formulas use the median node, and small nodes do less
+ * with each core. Each node has its own factor, so new machines do not change the cost on the others. Returns
+ * undefined if the plan overrides a cost formula.
  */
 function costByCores(plan: Subject['plan'], role: SizedRole, usual: number): Work['costOn'] {
   const replaced = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
@@ -194,7 +202,7 @@ function trafficWorks(source: Source): Work[] {
   ];
 }
 
-/** What the load would ask of disks with this speed. */
+/** Returns the works that the load would put on disks with this speed. */
 export function diskSpeedWorks(demand: Demand, { iops, bandwidth }: DiskSpeed): Work[] {
   return speedWorks({ ...demand, whole: demand.sheet }, iops, bandwidth).reverse();
 }
@@ -214,10 +222,10 @@ function speedWorks(source: Source, iops: number | undefined, bandwidth: number 
 
 const blockBytes = 32 * 1024;
 
-/** By formula and number of stores. The samples of a sheet share those of its middle. */
+/** A cache of factors by formula and number of stores. All samples of a sheet share the factors of its middle estimate. */
 const diskFactorsOf = remembered((_: Sheet) => new Map<string, Map<number, number>>());
 
-/** More stores have more block cache and fewer LSM levels each, so the work of the disks depends on their number. */
+/** Makes a disk work depend on the number of stores, because more stores have more block cache and fewer LSM levels each. */
 function diskWork({ subject, sheet, whole }: Source, today: Work, formula: string, perRead: number): Work {
   const total = sheet.value(formula)?.mid ?? 1;
   const factors = cached(diskFactorsOf(whole), formula, () => new Map([[subject.stores, 1]]));
@@ -255,7 +263,10 @@ function companionWorks(source: Source): Work[] {
   ];
 }
 
-/** Caches take memory under any load, so every component has a work. The machine's pool holds what they take. */
+/**
+ * Returns a memory work for every component, because caches use memory under any load. The machine's pool accounts
+ * for the caches.
+ */
 function memoryWorks(source: Source): Work[] {
   const { sheet, subject } = source;
   return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
@@ -275,12 +286,12 @@ function memoryWorks(source: Source): Work[] {
   });
 }
 
-/** Whether the plan or a dump gives any load of the component. */
+/** Returns true if the plan or a dump gives any load for the component. */
 export function knowsLoad({ works }: Demand, component: Component): boolean {
   return works.some((one) => one.component === component && one.resource !== 'memory');
 }
 
-/** Returns the work of a component's disk space. Undefined where the amount of its data is unknown. */
+/** Returns the work for a component's disk space, or undefined if the amount of its data is unknown. */
 export function diskWorkOf({ works }: Demand, component: Component): Work | undefined {
   return works.find((one) => one.component === component && one.resource === 'disk-space');
 }

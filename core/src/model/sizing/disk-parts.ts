@@ -1,8 +1,11 @@
-/** What of a disk each store may take: a disk that several stores share counts once. */
+/** Computes each store's part of its disk, so that a disk that several stores share counts once. */
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { disksOf } from '../../input/cluster/shared-disks';
 
-/** Bytes; nothing where no disk is known. A plan's disks are divided already, PD hears of the whole from each store. */
+/**
+ * Returns a function that gives a store's bytes, or undefined for an unknown disk. A plan's disks are already
+ * divided, but each store reports the whole disk to PD.
+ */
 export function diskParts({
   instances,
   running,

@@ -1,4 +1,4 @@
-/** The failure domains that TiKV's copies are spread over. */
+/** A failure domain over which TiKV's copies are spread. */
 import { groupBy } from '../../base/collections/maps';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -6,21 +6,21 @@ import { standings } from '../../input/cluster/location';
 import type { Plan } from '../../input/formats/plan/plan';
 
 export interface Domain {
-  /** `zone=z1`; `machine=10.0.1.5` where no level is wider than the machine. */
+  /** A path such as `zone=z1`, or `machine=10.0.1.5` if no level is wider than the machine. */
   readonly path: string;
-  /** The stores by machine. */
+  /** The stores, grouped by machine. */
   readonly machines: readonly (readonly Instance[])[];
 }
 
 export interface Domains {
-  /** The level that they are of; undefined for machines. */
+  /** The level of the domains. Undefined for machines. */
   readonly level: string | undefined;
   readonly domains: readonly Domain[];
 }
 
 /**
- * The stores by `level`, or by the widest location label above the machine. Where a store has no value for
- * it, PD keeps nothing apart by it that could be counted on: then by machine.
+ * Groups the stores by `level`, or by the widest location label above the machine. Falls back to machines if a store
+ * lacks that label, because PD then cannot reliably keep copies apart by it.
  */
 export function domainsOf(cluster: Cluster, level?: string): Domains {
   const levels = cluster.replication.locationLabels.value;
@@ -47,7 +47,10 @@ export interface WantedDomains {
   readonly survives: boolean;
 }
 
-/** By `objectives.survive`, where it names a level above the machine with at least two domains; else the widest level. */
+/**
+ * Returns the domains of `objectives.survive` if it names a level above the machine with at least two domains, or
+ * else `widest`.
+ */
 export function wantedDomains(cluster: Cluster, plan: Plan | undefined, widest: Domains): WantedDomains {
   const objective = plan?.objectives.survive;
   if (objective?.unit !== 'domain') return { domains: widest, survives: false };

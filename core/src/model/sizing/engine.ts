@@ -1,4 +1,4 @@
-/** What RocksDB, Titan and Raft Engine make of the written bytes, by the settings of the cluster's TiKV. */
+/** Models how RocksDB, Titan and Raft Engine amplify writes and space, given the settings of the cluster's TiKV. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
@@ -11,10 +11,10 @@ import { steadyLsm } from './lsm/steady';
 import type { Subject } from './subject';
 import { usualStoreSettings } from './usual-settings';
 
-/** For each byte of one copy before compression. */
+/** Amplification factors, for each byte of one copy before compression. */
 interface Amplified {
   readonly flushBytes: number;
-  /** Read and written, with random keys. */
+  /** The bytes that compaction reads and writes, with random keys. */
   readonly compactionBytes: number;
   readonly space: number;
   /** The part of Zstandard's saving that the compression of the last level does not reach. */
@@ -22,21 +22,21 @@ interface Amplified {
 }
 
 export interface Engine extends Amplified {
-  /** Raft's log and RocksDB's write-ahead log. */
+  /** The bytes written to Raft's log and RocksDB's write-ahead log. */
   readonly logBytes: number;
   readonly purgeBytes: number;
-  /** The size of a file of Raft Engine; 0 where RocksDB holds the log. */
+  /** The size of a Raft Engine file. 0 if RocksDB holds the log. */
   readonly logFileBytes: number;
-  /** Of the data. */
+  /** The fraction of the data that Titan holds. */
   readonly titanShare: number;
 }
 
 /** Values up to this size stay in the column family `write`. Source: TiKV, SHORT_VALUE_MAX_LEN. */
 const shortValueBytes = 255;
-/** Of a store whose data is not known, before compression. */
+/** The assumed data of a store whose amount is unknown, before compression. */
 const usualStoreBytes = 1e12;
 
-/** By the settings that most stores have. */
+/** Returns the model for the settings that most stores have. */
 export const engineOf = remembered((subject: Subject): Engine => {
   const { cluster, workload, copies, stores } = subject;
   const settings = usualStoreSettings(cluster);
@@ -48,10 +48,10 @@ export const engineOf = remembered((subject: Subject): Engine => {
     { share: long, ...family(settings, 'defaultcf', long * storeBytes) },
     { share: blobs, ...titan(settings) },
   ];
-  // The model is good to some percent: more digits would say nothing.
+  // The model is accurate to a few percent, so more digits would be meaningless.
   const mean = (what: keyof Amplified) =>
     Number(sum(parts.map((part) => part.share * part[what])).toFixed(2));
-  // RaftDB has a log of its own and flushes; most entries are deleted before a second compaction.
+  // RaftDB has its own log and flushes. Most entries are deleted before a second compaction.
   const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
   const raft = hasRaftEngine ? 1 : 3;
   return {
@@ -66,7 +66,10 @@ export const engineOf = remembered((subject: Subject): Engine => {
   };
 });
 
-/** Where the data lies. What no table describes is taken to have long values that Titan leaves alone. */
+/**
+ * Returns the fractions of the data in short values, long values and blobs. Data that no table describes counts as
+ * long values.
+ */
 function sharesOf({ workload }: Subject, blobBytes: number): Record<'short' | 'long' | 'blobs', number> {
   const parts = workload.tables.flatMap(({ rows, indexes }) => [rows, indexes]);
   const all = Math.max(1, workload.given.get('data')?.value.mid ?? 0);
@@ -78,7 +81,7 @@ function sharesOf({ workload }: Subject, blobBytes: number): Record<'short' | 'l
   return { short, blobs, long: Math.max(0, 1 - short - blobs) };
 }
 
-/** Clusters that are created with v7.6.0 or later have Titan for values from 32 KiB. */
+/** Returns the smallest value that Titan stores. Clusters created with v7.6.0 or later use Titan for values from 32 KiB. */
 function smallestBlob({ word, amount, version }: InstanceSettings): number {
   const isOn = booleanOf(word('rocksdb.titan.enabled'), 'tiup') ?? atLeast(version, 'v7.6.0');
   const isWriting = isOn && word('rocksdb.defaultcf.titan.blob-run-mode') === 'normal';
@@ -100,7 +103,7 @@ function family(settings: InstanceSettings, name: string, dataBytes: number): Am
   return {
     flushBytes: flush,
     compactionBytes: 2 * compaction,
-    // Disks are sized for when they are full, where dynamic levels keep one proportion.
+    // Disks are sized for when they are full, and dynamic levels then keep a fixed proportion.
     space: lsm.dynamicLevelBytes ? steadyLsm(lsm, usualStoreBytes, compression).space : space,
     codecLoss: lossOf(own ?? codecs[lastLevel] ?? codecs.at(-1)),
   };
@@ -113,14 +116,17 @@ function lsmSettings({ amount, word }: InstanceSettings, name: string): LsmSetti
     l0Trigger: from(1, 'level0-file-num-compaction-trigger'),
     levelBaseBytes: from(2 ** 16, 'max-bytes-for-level-base'),
     multiplier: from(2, 'max-bytes-for-level-multiplier'),
-    // The compaction guard cuts no smaller files.
+    // The compaction guard does not create smaller files.
     targetFileBytes: from(8 * 2 ** 20, 'target-file-size-base'),
     levels: from(2, 'num-levels'),
     dynamicLevelBytes: booleanOf(word(`rocksdb.${name}.dynamic-level-bytes`), 'tiup') ?? true,
   };
 }
 
-/** A blob file is read whole and its live values are written again once `discardable-ratio` of it is dead. Source: titan-overview. */
+/**
+ * Returns Titan's amplification. Once `discardable-ratio` of a blob file is dead, the file is read whole and its live
+ * values are rewritten. Source: titan-overview.
+ */
 function titan({ word, amount }: InstanceSettings): Amplified {
   const codec = word('rocksdb.defaultcf.titan.blob-file-compression');
   const dead = Math.min(0.99, Math.max(0.01, amount('rocksdb.defaultcf.titan.discardable-ratio') ?? 0.5));
@@ -133,13 +139,16 @@ function titan({ word, amount }: InstanceSettings): Amplified {
   };
 }
 
-/** LZ4 and Snappy leave about 1.4 times what Zstandard does; an assumption after pingcap/tiflash#3671. */
+/**
+ * Returns the fraction of Zstandard's saving that a codec loses. The output of LZ4 and Snappy is assumed to be 1.4
+ * times as large, after pingcap/tiflash#3671.
+ */
 function lossOf(codec: string | undefined): number {
   if (codec === 'no') return 1;
   return codec === 'snappy' || codec?.startsWith('lz4') === true ? 0.25 : 0;
 }
 
-/** The middle of the formula `compression_ratio`. */
+/** Returns the middle estimate of the formula `compression_ratio` for a codec. */
 function ratioOf(codec: string | undefined): number {
   return 0.4 + 0.6 * lossOf(codec);
 }

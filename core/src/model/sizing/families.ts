@@ -1,20 +1,20 @@
-/** Whether sizes are told in GB or in GiB: as the user writes them. */
+/** Decides whether sizes are printed in GB or GiB, following the units that the user writes. */
 
 import type { ByteFamily } from '../../base/units/unit';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 
 export interface Families {
-  /** Of data and disks. */
+  /** The units for data and disks. */
   readonly data: ByteFamily;
-  /** Of a disk that stands alone, without data beside it. */
+  /** The units for a disk that is printed without an amount of data beside it. */
   readonly disk: ByteFamily;
   readonly memory: ByteFamily;
 }
 
 /**
- * The plan's data decides, else its disks and memory. What a topology says itself (`16G` of systemd, `500Gi` of
- * Kubernetes) is counted in powers of two.
+ * Returns the units of the plan's data, or else of its disks and memory. Sizes in a topology (`16G` in systemd,
+ * `500Gi` in Kubernetes) count as binary.
  */
 export function familiesOf(cluster: Cluster, plan: Plan | undefined): Families {
   const machines = plan === undefined ? [] : [...plan.hosts.values(), ...plan.hardware.values()];

@@ -1,4 +1,4 @@
-/** Values that the formulas take from the files. */
+/** Wraps the values that the formulas take from the files. */
 
 import type { Message, Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -11,12 +11,12 @@ export interface Inputs {
   readonly assumptions: readonly Message[];
 }
 
-/** A number or a range in base units, with where it comes from. */
+/** Returns a number or a range in base units, together with its source. */
 export function value(number: number | Interval, source: Template): GivenValue {
   return { value: typeof number === 'number' ? exactly(number) : number, source };
 }
 
-/** Returns the formulas that the plan writes over ours. */
+/** Returns the plan's overrides of the built-in formulas. */
 export function planOverrides(plan: Plan | undefined): Override[] {
   return (plan?.formulas ?? []).map(({ name, expression }) => ({
     name,

@@ -1,4 +1,4 @@
-/** How much more there is after some months than today, and when growing data reaches a limit. */
+/** Computes the growth after some months, and the month in which growing data reaches a limit. */
 
 import type { Interval } from '../../base/units/quantity';
 import type { Values } from '../../engines/formula/sheet';
@@ -6,10 +6,10 @@ import type { Planned } from '../../input/formats/plan/plan';
 
 export type End = keyof Interval;
 
-/** What grows on its own: the data, the queries, or nothing. */
+/** The quantities that grow independently: the data and the queries. */
 export type Grower = 'data' | 'queries';
 
-/** Factors from 1 on, by month and end of the range. */
+/** The growth factor of each quantity, by month and by end of the range. Today's factor is 1. */
 export type Growing = Readonly<Record<Grower, (month: number, end: End) => number>>;
 
 interface Rates {
@@ -17,7 +17,7 @@ interface Rates {
   readonly qpsGrowth?: Growth | undefined;
 }
 
-/** By the plan's `workload.growth` and `workload.qpsGrowth`. */
+/** Returns the growth factors for the plan's `workload.growth` and `workload.qpsGrowth`. */
 export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing {
   const data = sheet.value('data');
   return {
@@ -30,8 +30,8 @@ export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing 
 }
 
 /**
- * One end of the range of an amount after some months. The amount and its growth are uncertain independently, so their
- * errors add by squares: both at their 90th percentile would be far rarer than one case in ten.
+ * Returns one end of an amount's range after some months. The amount and its growth are independently uncertain, so
+ * their errors add in quadrature: both at their 90th percentile would be far rarer than one case in ten.
  */
 export function grown(amount: Interval, growth: Growing[Grower], month: number, end: End): number {
   const factor = growth(month, 'mid');
@@ -47,8 +47,8 @@ const secondsOfMonth = (365 * 86_400) / monthsOfYear;
 export type Growth = Planned<'growth'> | Planned<'byteRate'>;
 
 /**
- * Months until `data` has grown to `limit`: a share a year is compounded, bytes a second add up. Infinity
- * where it never does, 0 where it has.
+ * Returns the months until `data` reaches `limit`: infinity if it never does, and 0 if it already has. A yearly rate
+ * is compounded, and bytes a second are added.
  */
 export function monthsUntil(data: number, limit: number, growth: Growth, end: End): number {
   if (data >= limit) return 0;
@@ -59,13 +59,13 @@ export function monthsUntil(data: number, limit: number, growth: Growth, end: En
   return (Math.log(limit / data) / Math.log(1 + rate)) * monthsOfYear;
 }
 
-/** The bytes a second by which `data` grows today. */
+/** Returns the bytes a second by which `data` grows today. */
 export function growthRate(data: number, { value }: Growth, end: End): number {
   if (value.dimension === 'byteRate') return value[end];
   return Math.max(0, (data * Math.log(1 + value[end])) / (monthsOfYear * secondsOfMonth));
 }
 
-/** What `data` has grown to after some months. */
+/** Returns the size of `data` after some months. */
 export function dataAfter(data: number, months: number, { value }: Growth, end: End): number {
   const rate = value[end];
   if (value.dimension === 'byteRate') return data + rate * secondsOfMonth * months;

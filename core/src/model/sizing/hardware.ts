@@ -1,4 +1,4 @@
-/** What machines the topology has, as far as plan and topology say it. */
+/** Summarises the machines of each role, as far as the plan and the topology give them. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -9,23 +9,23 @@ import { machineOf } from './components';
 import { coresOf } from './core-pools';
 import { diskParts } from './disk-parts';
 
-/** What one node of a role has; undefined where nothing says it. Bytes and cores. */
+/** The hardware of a typical node of a role, in bytes and cores. A value is undefined if no file gives it. */
 export interface StatedShape {
   readonly count: number;
-  /** The cores of all of them, in nodes of `cpuCores`. */
+  /** The total cores of the role, as a number of nodes with `cpuCores` each. */
   readonly usualNodes: number;
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;
-  /** What a Pod requests, and 0 without a request. A machine that is assumed for it is at least this large. */
+  /** A Pod's requests, or 0 without a request. A machine that is assumed for the Pod is at least this large. */
   readonly requested: { readonly cpuCores: number; readonly memoryBytes: number };
   readonly diskBytes: number | undefined;
   readonly diskIops: number | undefined;
   readonly diskBytesPerSecond: number | undefined;
-  /** The plan says something of it, and not the topology alone. */
+  /** True if any of these values comes from the plan, and not from the topology. */
   readonly planned: boolean;
 }
 
-/** A role's nodes: how many, and the middle one of what is said of them. */
+/** Returns the number of nodes and the median hardware of each role. */
 export function statedShapes(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -68,7 +68,10 @@ export function statedShapes(
   };
 }
 
-/** Returns the bytes of each of these nodes. A machine's memory is divided among those on it, and a limit is the node's own. */
+/**
+ * Returns the memory of each node in bytes. A machine's memory is divided among the nodes on it, and a limit applies
+ * to one node.
+ */
 export function memoryOf(nodes: readonly Instance[]): (number | undefined)[] {
   const onMachine = groupBy(nodes, machineOf);
   return nodes.map((node) => {
@@ -78,7 +81,7 @@ export function memoryOf(nodes: readonly Instance[]): (number | undefined)[] {
   });
 }
 
-/** The lower median of the values that are known. */
+/** Returns the lower median of the known values. */
 export function median(values: readonly (number | undefined)[]): number | undefined {
   const known = values.filter((value) => value !== undefined).sort((a, b) => a - b);
   return known[(known.length - 1) >> 1];

@@ -1,4 +1,4 @@
-/** What the formulas take from the topology and the plan. */
+/** Collects the inputs of the formulas from the topology and the plan. */
 
 import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
@@ -70,7 +70,7 @@ function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   return limit === undefined ? given : [...given, ['tidb_connection_limit', value(limit, sources.topology)]];
 }
 
-/** Machines as stated, else as the profile's text advises them. */
+/** Returns the inputs for the machines: as stated, or else as the profile's source advises. */
 function nodeInputs(subject: Subject, profile: Profile): Inputs {
   const { shapes } = subject;
   const given: [string, GivenValue][] = [];
@@ -92,7 +92,7 @@ function nodeInputs(subject: Subject, profile: Profile): Inputs {
     const guessed = [
       ...add('cpuCores', 'cores', 'cores'),
       ...add('memoryBytes', 'memory', 'B'),
-      // TiKV's disk is a formula, to be overridden where it is stated.
+      // TiKV's disk is a formula, which is overridden if the disk is stated.
       ...(role === 'tikv' ? [] : add('diskBytes', 'disk', 'B')),
     ];
     const isUsed = isCompanion(role) ? isLoaded(subject, role) : stated.count > 0;
@@ -117,7 +117,10 @@ function survivalInputs({ plan, wanted }: Subject): [string, GivenValue][] {
   ];
 }
 
-/** What the plan has no price for costs nothing; without the price of a node there is no total. */
+/**
+ * Returns the inputs for prices. A service without a price costs nothing, and without the price of a node there is no
+ * total.
+ */
 function priceInputs({ plan, wanted, application }: Subject): [string, GivenValue][] {
   const { prices, workload } = plan ?? {};
   const { level, domains } = wanted.domains;
@@ -140,7 +143,7 @@ function priceInputs({ plan, wanted, application }: Subject): [string, GivenValu
   ];
 }
 
-/** The cluster's failure rate, from the plan's rates for one domain or disk. Empty if none of them applies. */
+/** Returns the cluster's failure rate, from the plan's rates for one domain or disk. Empty if no rate applies. */
 function failureInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   const { levels, repair } = plan?.failures ?? {};
   const all = add([...(levels ?? [])].map(([level, rate]) => scaled(rate.value, countOf(cluster, level))));

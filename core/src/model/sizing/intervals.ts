@@ -1,4 +1,4 @@
-/** Sums and products of intervals, end by end. */
+/** Adds and multiplies intervals, end by end. */
 
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
@@ -25,7 +25,7 @@ export function add(all: readonly Interval[]): Interval {
   return atEachEnd((end) => sum(all.map((one) => one[end])));
 }
 
-/** Returns an interval whose ends are worked out when they are first read, because they need samples of the formulas. */
+/** Returns an interval whose ends are computed on first use, because they need samples of the formulas. */
 export function lazily(at: (end: keyof Interval) => number): Interval {
   const mid = at('mid');
   let low: number | undefined;

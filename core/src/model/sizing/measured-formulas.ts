@@ -1,4 +1,4 @@
-/** What was measured written over what the formulas model. */
+/** Overrides the modelled formulas with measurements. */
 
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
@@ -9,11 +9,11 @@ import { sources } from './assumptions';
 import type { Subject } from './subject';
 import { sourceOf } from './workload';
 
-/** Cores that the queries take, by the use of the CPUs under a load that was measured with it. */
+/** Returns overrides for the cores that the queries need, from the measured CPU use and the load during that measurement. */
 export function measuredCores({ plan, shapes, observedOn }: Subject): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
   const wanted = plan?.workload.qps;
-  // Both loads are known, or the use is that of the planned load.
+  // Scale only if both loads are known and differ. Otherwise the use is assumed to belong to the planned load.
   const isScaled =
     wanted !== undefined &&
     qps !== undefined &&
@@ -24,7 +24,7 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
     if (use === undefined) return [];
     const { count, usualNodes, cpuCores } = (observedOn?.shapes ?? shapes)[role];
     const nodes = count === usualNodes && observedOn === undefined ? counted : usualNodes;
-    // Nodes count as equally large in both states unless the cores of both are known.
+    // The nodes count as equally large before and after a change, unless the cores of both states are known.
     const each = (observedOn && shapes[role].cpuCores && cpuCores) ?? `${role}_node_cores`;
     const at = (end: keyof Interval) => `${use.value[end]} * ${nodes} * ${each} / cpu_limit${scale(role)}`;
     return [
@@ -39,7 +39,10 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
   return [...cores('tidb', tidbCpu, 'tidb_servers'), ...cores('tikv', tikvCpu, 'stores')];
 }
 
-/** The textbook profile models use its own way: it takes only what PD itself counts. */
+/**
+ * Returns overrides for the measured data. The textbook profile has its own model of disk use, so it takes only PD's
+ * figure for that.
+ */
 export function measuredFormulas({ plan, measured, stores }: Subject, profile: Profile): Override[] {
   const { regions, peers, usedBytes, tiflashBytes } = measured;
   const { data, dataFrom } = plan?.workload ?? {};
@@ -64,9 +67,9 @@ export function measuredFormulas({ plan, measured, stores }: Subject, profile: P
   const source = usedBytes ? sourceOf(usedBytes) : sources.measured;
   add('storage_provisioned', stored, source);
   add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
-  // Raft's log and old versions are among the bytes that were measured.
+  // The measured bytes already include Raft's log and old versions.
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
-  // PD's figure of the free space already lacks TiKV's placeholder file.
+  // PD's figure for the free space already excludes TiKV's placeholder file.
   if (usedBytes?.isCounted && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
   return overrides;

@@ -1,6 +1,6 @@
 /**
- * What was measured of the data: PD's own counts where dumps have them, before what the plan observed. Every command
- * starts from it.
+ * Collects the measurements of the data, for every command. PD's counts in dumps take priority over the plan's
+ * observations.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -14,26 +14,29 @@ import { scaled } from './intervals';
 
 export interface Measurement {
   readonly value: Interval;
-  /** PD has counted it; else the plan observed it. */
+  /** True if PD has counted the value. Otherwise the plan has observed it. */
   readonly isCounted: boolean;
 }
 
 export interface Measured {
-  /** Regions of the cluster. */
+  /** The number of Regions in the cluster. */
   readonly regions?: Measurement;
-  /** Copies of Regions on all TiKV stores together; PD alone counts them. */
+  /** The total number of copies on all TiKV stores. Only PD counts them. */
   readonly peers?: number;
-  /** On the disks of all TiKV stores together. Bytes. */
+  /** The total bytes on the disks of all TiKV stores. */
   readonly usedBytes?: Measurement;
-  /** One copy of all data before compression, as PD counts it. Bytes. */
+  /** The bytes of one copy of all data before compression, as PD counts them. */
   readonly dataBytes?: number;
-  /** On the disks of all TiFlash stores together, as they report it to PD. Bytes. */
+  /** The total bytes on the disks of all TiFlash stores, as reported to PD. */
   readonly tiflashBytes?: number;
 }
 
 const mib = 1024 ** 2;
 
-/** `stores`: of TiKV; `copies`: of a Region on them, the mean. */
+/**
+ * Returns the measurements. `stores` is the number of TiKV stores, and `copies` the mean number of copies of a Region
+ * on them.
+ */
 export function measuredOf(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -76,7 +79,7 @@ function observed(value: Interval, factor: number): Measurement {
   return { value: scaled(value, factor), isCounted: false };
 }
 
-/** Nothing where PD has counted no Regions, or not what they take. */
+/** Returns PD's counts, or an empty object if PD has counted no Regions or no used space. */
 function countedOf({ instances, running }: Cluster, copies: number): Measured {
   if (running === undefined) return {};
   const stores = instances.flatMap((instance) =>
@@ -97,15 +100,15 @@ function countedOf({ instances, running }: Cluster, copies: number): Measured {
   };
 }
 
-/** Below this part of the copies that the stores count a dump of Regions is one of some alone. */
+/** The fraction of the stores' copies that a dump of Regions must list to count as complete. */
 const wholeShare = 0.9;
 
-/** Returns the copies that a dump of Regions lists. There may be millions. */
+/** Returns the number of copies that a dump of Regions lists. It is cached, because there may be millions. */
 const listedCopies = remembered(({ roles }: RunningRegions) =>
   roles.reduce((count, role) => count + (peerRoles[role] === undefined ? 0 : 1), 0),
 );
 
-/** Whether a dump lists all Regions: `pd-ctl region topsize 10` lists the largest, and PD counts many more. */
+/** Returns true if a dump lists all Regions. `pd-ctl region topsize 10`, for example, lists only the largest. */
 export function isWholeDump(regions: RunningRegions, stores: readonly RunningStore[]): boolean {
   return listedCopies(regions) >= sum(stores.map((store) => store.regions ?? 0)) * wholeShare;
 }

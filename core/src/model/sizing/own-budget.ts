@@ -1,4 +1,4 @@
-/** The budget of one machine, Pod, disk or bucket, before equal ones are merged. */
+/** Defines the budget of one machine, Pod, disk or bucket, before equal budgets are merged. */
 
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
@@ -10,13 +10,13 @@ import type { Component } from '../results/resource';
 import { componentOf } from './components';
 import { lazily } from './intervals';
 
-/** Ranges are sampled when `low` or `high` is read. Read only `mid` where time counts. */
+/** One budget. Ranges are sampled when `low` or `high` is read, so time-critical code should read only `mid`. */
 export interface OwnBudget extends Omit<Budget, 'count'> {
-  /** What runs on it, in the order of the file. */
+  /** The instances that use the resource, in file order. */
   readonly instances: readonly Instance[];
 }
 
-/** What runs there, each once. */
+/** Returns the components of these instances, each once. */
 export function componentsOf(instances: readonly Instance[]): Component[] {
   return [...new Set(instances.flatMap((instance) => budgetComponentOf(instance) ?? []))];
 }
@@ -26,7 +26,10 @@ function budgetComponentOf(instance: Instance): Component | undefined {
   return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : componentOf(instance);
 }
 
-/** The sum of parts. Parts of one name err together. Those of different names err independently, and add by squares. */
+/**
+ * Sums the parts. The errors of parts with the same name are correlated. Errors of different names are independent,
+ * and add in quadrature.
+ */
 export function neededOf(parts: readonly Pick<BudgetPart, 'name' | 'bytes'>[]): Interval {
   const mid = sum(parts.map(({ bytes }) => bytes.mid));
   const byName = once(() => [...groupBy(parts, ({ name }) => name).values()]);

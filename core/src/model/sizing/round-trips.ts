@@ -1,4 +1,4 @@
-/** The round trips of a query, with copies spread evenly over the stores' places. */
+/** Computes the round trips of a query, assuming that copies are spread evenly over the stores' places. */
 
 import type { GivenValue } from '../../engines/formula/sheet';
 import { rankOf } from '../../input/cluster/level-names';
@@ -10,7 +10,7 @@ import type { Subject } from './subject';
 
 type Level = keyof typeof usualRoundTripMs;
 
-/** In ms, from the plan's `network`, else as is usual. */
+/** Returns the round trips in ms, from the plan's `network` or else the usual values. */
 export function roundTripInputs(subject: Subject): [string, GivenValue][] {
   const { plan } = subject;
   const trip = (level: Level = 'host') => {
@@ -28,7 +28,7 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
   ];
 }
 
-/** The widest level of which the stores are in more than one place. */
+/** Returns the widest level on which the stores are in more than one place. */
 export function widestLevel({ cluster }: Subject): Level | undefined {
   const where = standings(cluster);
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');

@@ -1,4 +1,4 @@
-/** The same cluster with more or less data or QPS. Measurements scale along, and the listed tables keep their sizes. */
+/** Scales a cluster's data or QPS. Measurements are scaled too, and the listed tables keep their sizes. */
 
 import type { DimensionName } from '../../base/units/dimension';
 import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
@@ -7,13 +7,13 @@ import { times } from './intervals';
 import type { Measured, Measurement } from './measured';
 import { type Subject, withWorkload } from './subject';
 
-/** Returns the subject with so many bytes of data, one copy before compression. */
+/** Returns the subject with `bytes` of data, counted as one copy before compression. */
 export function withData(subject: Subject, bytes: number): Subject {
   const { plan, measured, workload } = subject;
   const sized = (value: Interval) =>
     plan && { ...plan, workload: { ...plan.workload, data: planned('bytes', value) } };
   const today = workload.given.get('data')?.value;
-  // Without data there is nothing to scale, so the formulas alone say what the disks hold.
+  // Without data there is nothing to scale, so the formulas alone decide what the disks hold.
   if (!today?.mid) {
     const { usedBytes: _, regions: __, ...others } = measured;
     return withWorkload(subject, sized(exactly(bytes)), others);
@@ -31,7 +31,7 @@ export function withData(subject: Subject, bytes: number): Subject {
   return withWorkload(subject, sized(times(today, exactly(factor))), scaled);
 }
 
-/** Returns the subject with so many queries a second. A measured use of the CPUs stays that of today's queries. */
+/** Returns the subject with `qps` queries a second. A measured CPU use still refers to today's QPS. */
 export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
   const { workload, observed } = plan;
   const today = workload.qps ?? observed.qps;

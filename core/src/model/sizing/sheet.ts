@@ -1,4 +1,4 @@
-/** The formulas of a profile over one cluster and its plan. */
+/** Builds a sheet: the formulas of a profile, filled with the values of one cluster and its plan. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
@@ -21,7 +21,7 @@ export interface FilledSheet {
   readonly assumptions: readonly Message[];
 }
 
-/** The sheet of one profile, with its assumptions.  */
+/** Returns the sheet of one profile, with its assumptions. */
 export function fillSheet(
   subject: Subject,
   profile: Profile,
@@ -37,7 +37,8 @@ export function fillSheet(
 }
 
 /**
- * The user's word first, then what was measured, then what the topology says where the workload is not known.
+ * Returns the overrides by priority: the plan's formulas, then measurements, then stated values, then fallbacks for
+ * an unknown workload.
  */
 function overridesOf(subject: Subject, profile: Profile): Override[] {
   const { plan, shapes } = subject;
@@ -60,7 +61,10 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
   return [...groupBy(all, ({ name }) => name).values()].map(([first]) => first);
 }
 
-/** Sysbench prepares about ten statements. A statement that is planned anew each time leaves no plan, and takes three times as long. */
+/**
+ * The memory inputs by kind of query. Sysbench prepares about ten statements. A statement that is planned each time
+ * caches no plan, and takes three times as long.
+ */
 const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Override['expression']>>>> = {
   simple: { plans_per_session: { low: '0', mid: '10', high: '20' } },
   typical: { plans_per_session: { low: '5', mid: '20', high: '100' } },
@@ -70,7 +74,7 @@ const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Overrid
   },
 };
 
-/** What `workload.costPerQuery` and `workload.autocommit` settle. */
+/** Returns the overrides that follow from `workload.costPerQuery` and `workload.autocommit`. */
 function statedQueries({ plan }: Subject): Override[] {
   const { costPerQuery, autocommit } = plan?.workload ?? {};
   const factors = costPerQuery && queryFactors[costPerQuery.value];
@@ -85,7 +89,7 @@ function statedQueries({ plan }: Subject): Override[] {
   return [...costs, ...planning];
 }
 
-/** What takes no cores and writes nothing, as far as anybody knows; and PD as it is where there is no plan. */
+/** Returns the fallbacks: unknown load uses no cores and writes nothing, and PD keeps its present count without a plan. */
 function unknown({ plan, shapes, workload }: Subject): Override[] {
   const overrides: Override[] = [];
   if (!workload.knowsQueries) {
@@ -108,7 +112,7 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
   return overrides;
 }
 
-/** A disk of unknown size is at least as large as what was measured on it. */
+/** Returns an override that makes a disk of unknown size at least as large as the data measured on it. */
 function measuredDisk({ measured }: Subject): Override[] {
   const expression = 'storage_per_store > disk_class ? storage_per_store_with_headroom : disk_class';
   return measured.usedBytes === undefined

@@ -1,4 +1,4 @@
-/** What the formulas of storage take from the topology and the plan. */
+/** Collects the inputs of the storage formulas from the topology and the plan. */
 
 import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -51,7 +51,10 @@ export function storageInputs(subject: Subject): Inputs {
   };
 }
 
-/** Clouds count 256 KiB of a long write as one operation. IOPS alone would promise more than any disk transfers. */
+/**
+ * Returns a disk's write speed, limited by its IOPS: clouds count each 256 KiB of a long write as one operation.
+ * Returns undefined without a bandwidth, because IOPS alone would overestimate the speed.
+ */
 export function writeSpeed(
   bytesPerSecond: number | undefined,
   iops = Number.POSITIVE_INFINITY,
@@ -59,7 +62,7 @@ export function writeSpeed(
   return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
 }
 
-/** Of all Compute Nodes in the busiest hour, bytes. */
+/** Returns the total cache of all Compute Nodes in the busiest hour, in bytes. */
 function computeCaches({ cluster, plan }: Subject): number | undefined {
   const nodes = instancesOf(cluster, 'tiflash-compute');
   if (nodes.length === 0) return undefined;

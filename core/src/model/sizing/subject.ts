@@ -1,4 +1,4 @@
-/** What sizing reads out of a cluster and its plan. */
+/** Builds the subject: the facts that sizing reads from a cluster and its plan. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
@@ -19,48 +19,51 @@ import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workloa
 export interface Subject {
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
-  /** The formulas that the plan chooses. */
+  /** The set of formulas that the plan chooses. */
   readonly profile: Profile;
   readonly shapes: Readonly<Record<SizedRole, StatedShape>>;
-  /** By the widest level above the machine. */
+  /** The failure domains of the widest level above the machine. */
   readonly domains: Domains;
-  /** By the level that is to be survived. */
+  /** The failure domains of the level that must be survived. */
   readonly wanted: WantedDomains;
   readonly stores: number;
-  /** Copies of a Region that the rules ask for, the mean. */
+  /** The mean number of copies of a Region that the rules ask for. */
   readonly replicas: number;
-  /** Copies of a Region that are there, the mean: fewer than replicas where there are too few stores. */
+  /** The mean number of copies of a Region that exist. Less than `replicas` if there are too few stores. */
   readonly copies: number;
-  /** The copies of a Region that `tiflash_storage` covers, the mean. A measurement covers only those that exist. */
+  /** The mean number of copies of a Region that `tiflash_storage` covers. A measurement covers only existing copies. */
   readonly tiflashCopies: number;
   readonly measured: Measured;
-  /** The earlier state of the cluster whose nodes the plan has observed. Absent where it has observed these nodes. */
+  /**
+   * The earlier state of the cluster on which the plan's observations were made. Absent if they were made on these
+   * nodes.
+   */
   readonly observedOn?: Subject | undefined;
   readonly regionBytes: number;
-  /** Of all TiKV together. */
+  /** The total block cache of all TiKV stores. */
   readonly blockCacheBytes: number;
-  /** The topology sets the Region size, and does not leave it to the version. */
+  /** True if the topology sets the Region size, instead of using the version's default. */
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
   readonly application: Application | undefined;
-  /** The clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
+  /** True if the clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
   readonly isTikvAlone: boolean;
 }
 
 /** An application that uses the TiDB servers of its own zone. */
 export interface Application {
-  /** The labels of its zone and of the levels above. Keys are in lower case. */
+  /** The labels of the application's zone and of the levels above. Keys are in lower case. */
   readonly place: ReadonlyMap<string, string>;
-  /** The rules keep all leaders of TiKV in its zone, and PD has a member there. */
+  /** True if the rules keep all of TiKV's leaders in the application's zone, and PD has a member there. */
   readonly areLeadersNear: boolean;
 }
 
-/** Copies of a Region by the placement rules, the mean over all data. */
+/** The mean numbers of copies of a Region over all data, by the placement rules. */
 export interface Copies {
-  /** On TiKV: those that the rules ask for, and those that the stores can hold. */
+  /** On TiKV: the copies that the rules ask for, and the copies that the stores can hold. */
   readonly wanted: number;
   readonly held: number;
-  /** The same on TiFlash. */
+  /** On TiFlash: the copies that the rules ask for, and the copies that the stores can hold. */
   readonly tiflash: number;
   readonly tiflashHeld: number;
 }
@@ -77,7 +80,7 @@ export function subjectOf(
   const stores = shapes.tikv.count || Math.ceil(replicas);
   const regionBytes = regionSplitBytes(cluster);
   const held = copies.held || replicas;
-  // Without the number of TiFlash's replicas, its bytes do not tell what the loss of a node moves.
+  // Without the number of TiFlash's replicas, its measured bytes do not show how much the loss of a node moves.
   const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
   const measured = observedOn
     ? withMoreCopies(
@@ -132,7 +135,10 @@ function regionSizes(cluster: Cluster, regionBytes: number, copies: number): Reg
   };
 }
 
-/** Returns whether the files list PD and TiKV, and have no sign of SQL. An import may only have missed the TiDB servers. */
+/**
+ * Returns true if the files list PD and TiKV, and show no sign of SQL. An import that did not see the TiDB servers
+ * does not count.
+ */
 function isTikvAlone({ instances, shown }: Cluster, plan: Plan | undefined): boolean {
   const has = (wanted: Role) => instances.some(({ role }) => role === wanted);
   const { proxy, workload, observed, hardware } = plan ?? {};
@@ -143,19 +149,22 @@ function isTikvAlone({ instances, shown }: Cluster, plan: Plan | undefined): boo
   return has('pd') && has('tikv') && !hasSql && shown?.unseen.has('tidb') !== true;
 }
 
-/** TiKV's default is 10,000 keys for each MiB of the Region size. */
+/** Returns the number of keys at which a Region splits. TiKV's default is 10,000 keys for each MiB of the Region size. */
 function regionKeys(cluster: Cluster, regionBytes: number): number {
   const { stated } = usualStoreSettings(cluster);
   const keys = Number(stated('coprocessor.region-split-keys'));
   return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
 }
 
-/** Whether a plan or a dump says what the cluster must carry. Only then are its nodes counted, with room for a failure. */
+/**
+ * Returns true if a plan or a dump says what the cluster must carry. Only then are its nodes counted, with room for a
+ * failure.
+ */
 export function hasWorkload({ plan, workload }: Subject): boolean {
   return plan !== undefined || workload.knowsData;
 }
 
-/** Returns whether TiFlash keeps its data in S3. */
+/** Returns true if TiFlash keeps its data in S3. */
 export const isDisaggregated = remembered(({ instances }: Cluster) =>
   instances.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
 );

@@ -1,4 +1,4 @@
-/** The settings that stand for all TiKV stores. */
+/** Derives one set of settings that represents all TiKV stores. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -6,7 +6,10 @@ import { asMap, entries } from '../../base/text/tree/walk';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type InstanceSettings, instanceSettings } from '../../input/config/instance-settings';
 
-/** Each setting as most TiKV stores have it. Of values that are equally common, the order of the file chooses none. */
+/**
+ * Returns the most common value of each setting among the TiKV stores. Ties are broken by value, so the file's order
+ * has no effect.
+ */
 export const usualStoreSettings = remembered((cluster: Cluster): InstanceSettings => {
   const settingsOf = instanceSettings(cluster, 'tikv');
   const shared = settingsOf(undefined);
@@ -31,7 +34,10 @@ export const usualStoreSettings = remembered((cluster: Cluster): InstanceSetting
   };
 });
 
-/** Returns whether an instance sets more than its labels, which are under `server`. Most do not, and a keystroke may look at a thousand. */
+/**
+ * Returns true if an instance sets more than its labels, which are under `server`. This is a fast path: most
+ * instances do not, and a keystroke may check a thousand.
+ */
 export function hasOwnSettings({ config }: Instance): boolean {
   const map = asMap(config);
   return map !== undefined && entries(map).some(({ key }) => !/^server\b/.test(key.text));

@@ -1,4 +1,4 @@
-/** What one component needs of one resource. `demand.ts` lists the works of a cluster. */
+/** Defines a work: what one component needs of one resource. `demand.ts` lists the works of a cluster. */
 
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
@@ -18,40 +18,43 @@ export interface Outlook {
 export interface Work {
   readonly component: Component;
   readonly resource: Resource;
-  /** Of all nodes together, in a cluster with so many TiKV stores. */
+  /** Returns the total over all nodes, in a cluster with this number of TiKV stores. */
   readonly amount: (outlook: Outlook, stores: number) => number;
-  /** What each node needs besides, such as its Raft log. */
+  /** The extra amount that each node needs, such as its Raft log. */
   readonly perNode?: Interval | undefined;
-  /** The part of the amount that goes where the copies are. The rest goes where the queries go. */
+  /** The fraction of the amount that follows the copies. The rest follows the queries. */
   readonly copied: number;
-  /** The copies of a Region that the amount covers. */
+  /** The number of copies of a Region that the amount covers. */
   readonly copies: number;
   /** The share of a node's capacity that may be used. */
   readonly limit: number;
-  /** The capacity of a node whose own is not given. Without it, such a node has no limit. */
+  /** The fallback capacity for a node whose own is unknown. If undefined, such a node has no limit. */
   readonly usual: number | undefined;
-  /** Only the nodes in this place get queries, while any of them serves. */
+  /** If set, only the nodes in this place receive queries, as long as any of them serves. */
   readonly place?: ReadonlyMap<string, string> | undefined;
-  /** The amount is that on nodes of the `usual` size. On a node of another size, its part is so many times larger. */
+  /** Returns the factor on a node's part, by its capacity. The amount itself applies to nodes of the `usual` size. */
   readonly costOn?: ((capacity: number) => number) | undefined;
-  /** The factor by which the queries have grown, and with them the `growing` part of a pool. */
+  /** The growth factor of the queries, which also applies to the `growing` part of a pool. */
   readonly growth?: Growing[Grower] | undefined;
-  /** The amount is needed only for moments, to finish queries in time. It does not add to the other load of the node. */
+  /** True if the amount is needed only briefly, to finish queries in time. It then does not add to the node's other load. */
   readonly isDeadline?: boolean | undefined;
-  /** `usual` is a guess about hardware, and the use depends on it. */
+  /** True if `usual` is a guess about hardware, and the use depends on it. */
   readonly isUsualAssumed?: boolean | undefined;
 }
 
-/** What works are made of. */
+/** The inputs from which works are built. */
 export interface Source {
   readonly subject: Subject;
   readonly growing: Growing;
   readonly sheet: Values;
-  /** The sheet whose middle or sample `sheet` is. */
+  /** The full sheet. `sheet` is its middle estimate or one of its samples. */
   readonly whole: Sheet;
 }
 
-/** Returns the work, or none where there is no load or it is not known. By default it follows the queries, and may take 80 %. */
+/**
+ * Returns the work, or an empty list if the load is 0 or unknown. By default it grows with the queries, and has a
+ * limit of 80 %.
+ */
 export function work(
   { growing, subject }: Source,
   component: Component,
@@ -87,7 +90,7 @@ export function diskSpace({ sheet, growing }: Source, disk: string) {
   return { grows: 'data', copied: 1, limit, usual, isUsualAssumed: true, growth: growing.queries } as const;
 }
 
-/** Returns one work for several of one component and resource, each with its own growth. The first gives all other fields. */
+/** Merges several works of one component and resource, each with its own growth. The first work gives all other fields. */
 export function workOfParts(parts: readonly Work[], { stores }: Subject): Work[] {
   const [first] = parts;
   if (first === undefined || parts.length === 1) return [...parts];

@@ -1,4 +1,4 @@
-/** What the plan says of data and queries, as inputs of the formulas. */
+/** Converts the plan's data and queries into inputs of the formulas. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -22,11 +22,11 @@ export interface WorkloadInputs {
 }
 
 export interface RegionSizes extends RegionLimits {
-  /** Of a Region, the mean. */
+  /** The mean number of copies of a Region. */
   readonly copies: number;
 }
 
-/** Sizes and copies of Regions are needed where the data is known only by what was measured. */
+/** Returns the inputs. `sizes` is needed to estimate the data if only measurements give it. */
 export function workloadInputs(
   plan: Plan | undefined,
   measured: Measured,
@@ -66,7 +66,7 @@ export function workloadInputs(
   };
 }
 
-/** Bytes a second. */
+/** Returns the growth of the data in bytes a second. */
 function newData(plan: Plan | undefined, data: number): Interval {
   const growth = plan?.workload.growth;
   return growth === undefined ? exactly(0) : atEachEnd((end) => growthRate(data, growth, end));
@@ -78,7 +78,10 @@ interface Data {
   readonly template: Template;
 }
 
-/** Returns one copy of all data before compression: as PD counts it, as given, from the tables, or from what was measured. */
+/**
+ * Returns the size of one copy of all data before compression: from PD's count, the plan, its tables, or other
+ * measurements.
+ */
 export function logicalData(
   plan: Plan | undefined,
   { dataBytes, regions, usedBytes }: Measured,
@@ -96,7 +99,7 @@ export function logicalData(
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
   const listed = sizes.length > 0 && sizes.every((size) => size !== undefined) ? add(sizes) : undefined;
-  // If the stores hold more than the tables would take uncompressed, the tables are only a part of the data.
+  // If the stores hold more than the uncompressed tables would, the tables are only a part of the data.
   if (listed !== undefined && (usedBytes?.value.low ?? 0) <= listed.high * copies) {
     return { value: listed, source: sources.plan, template: assumed.dataFromTables };
   }
@@ -136,7 +139,7 @@ function giveMix(
   return reads === undefined && matters ? [message(assumed.mix)] : [];
 }
 
-/** A quantity without its tags. */
+/** Returns a quantity as a plain interval, without its tags. */
 function plain({ low, mid, high }: Interval): Interval {
   return { low, mid, high };
 }

@@ -7,7 +7,7 @@ import { membersAmong } from './levels';
 import type { Whereabouts } from './whereabouts';
 import { whereabouts } from './whereabouts';
 
-/** Decides whether PD, TiDB and TiProxy keep serving after failure domains are lost. */
+/** The nodes that certainly fail, and in `perhaps` those that may fail too. */
 export interface Fallen extends Members {
   readonly perhaps: Members;
 }

@@ -1,7 +1,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import type { Node } from '../nodes';
 
-/** Groups the nodes that a verdict is about by role: TiKV stores, TiFlash, PD members, TiDB servers and TiProxy. */
+/** The nodes that a verdict is about, by role: TiKV stores, TiFlash, PD members, TiDB servers and TiProxy. */
 export interface Whereabouts {
   readonly stores: readonly Node[];
   readonly tiflash: readonly Node[];

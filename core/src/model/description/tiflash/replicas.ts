@@ -1,4 +1,4 @@
-/** The TiFlash replicas that the statements of SQL files leave each table with. They outrank the plan's. */
+/** Works out each table's TiFlash replicas from the statements in SQL files. These take priority over the plan. */
 
 import { cached } from '../../../base/collections/maps';
 import { tiflashGroup } from '../../../engines/placement/rules/default-rules';
@@ -13,31 +13,31 @@ import {
 import type { Plan } from '../../../input/formats/plan/plan';
 
 export interface TiflashSetting {
-  /** Replicas in TiFlash. */
+  /** The number of replicas in TiFlash. */
   readonly tiflash: number;
-  /** The labels that keep them apart. Absent where no statement sets the replicas. */
+  /** The labels that keep the replicas apart. Absent if no statement sets the replicas. */
   readonly tiflashLabels?: readonly string[] | undefined;
 }
 
 export interface StatedReplicas {
-  /** For each table of the plan, the statement that counts. */
+  /** For each table of the plan, the statement that is in effect. */
   readonly planned: readonly (SetReplicas | undefined)[];
-  /** The tables that the plan does not list. `database.*` stands for a database of which no table is known. */
+  /** The tables that the plan does not list. `database.*` represents a database with no known table. */
   readonly others: readonly { readonly name: string; readonly set: SetReplicas }[];
 }
 
 interface KnownTable {
   name: SqlTableName;
   set?: SetReplicas | undefined;
-  /** Undefined until a statement names it: the plan may list a table that the file creates later. */
+  /** Undefined until a statement names the table, because the plan may list a table that the file creates later. */
   exists?: boolean;
 }
 
 const keyOf = (name: string | undefined) => name?.toLowerCase();
 
 /**
- * Applies the statements in order. The last one for a table counts, ALTER DATABASE reaches only the tables that exist then, and
- * CREATE TABLE … LIKE copies the setting. Source: TiDB documentation, create-tiflash-replicas.
+ * Applies the statements in order. The last one for a table wins, ALTER DATABASE affects only the tables that exist
+ * at that point, and CREATE TABLE … LIKE copies the setting. Source: TiDB documentation, create-tiflash-replicas.
  */
 export function statedReplicas({ tiflashStatements = [] }: Cluster, plan: Plan | undefined): StatedReplicas {
   if (tiflashStatements.length === 0) return { planned: [], others: [] };
@@ -62,7 +62,7 @@ export function tiflashSettingOf({ count, labels }: SetReplicas): TiflashSetting
 class KnownTables {
   readonly all: KnownTable[] = [];
   private readonly byName = new Map<string | undefined, KnownTable[]>();
-  /** ALTER DATABASE then also reaches the tables whose database no file names. */
+  /** True if the statements name at most one database. ALTER DATABASE then also affects tables without a database name. */
   private readonly isOneDatabase: boolean;
 
   constructor(statements: readonly TiflashStatement[]) {
@@ -98,7 +98,7 @@ class KnownTables {
     return keyOf(name.database) === keyOf(database);
   }
 
-  /** Returns the table of that name and database, else one of that name where either side lacks the database. */
+  /** Returns the table with that name and database, or else one with that name if either side lacks the database. */
   private find({ database, table }: SqlTableName): KnownTable | undefined {
     const named = this.byName.get(keyOf(table)) ?? [];
     return (
@@ -118,8 +118,8 @@ export function dumpedCounts({ placement }: Cluster): readonly number[] | undefi
 }
 
 /**
- * Returns the plan with the counts of the statements, for sizing. A dump of the rules outranks them, but does not name its
- * tables. So beside a dump, a statement counts only if some rule there has its count.
+ * Returns the plan with the replica counts of the statements, for sizing. A dump of the rules takes priority but does
+ * not name tables, so with a dump a statement applies only if some dumped rule has its count.
  */
 export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Plan | undefined {
   const { planned } = statedReplicas(cluster, plan);
@@ -133,7 +133,7 @@ export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Pl
   return { ...plan, workload: { ...plan.workload, tables } };
 }
 
-/** Returns the statements that count in the end. One for a database also counts for the tables that no file names. */
+/** Returns the statements that remain in effect. A statement for a database also covers the tables that no file names. */
 export function statementsInForce(cluster: Cluster, plan: Plan | undefined): SetReplicas[] {
   const { planned, others } = statedReplicas(cluster, plan);
   const ofDatabases = new Map(
@@ -145,7 +145,10 @@ export function statementsInForce(cluster: Cluster, plan: Plan | undefined): Set
   return [...all].flatMap((set) => (set === undefined || set.count === 0 ? [] : set));
 }
 
-/** Returns the most replicas that a dump of the rules, or else a statement, gives any table. The plan need not list it. */
+/**
+ * Returns the highest replica count that a dump of the rules, or else a statement, gives any table, whether or not
+ * the plan lists it.
+ */
 export function mostStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
   const counts = dumpedCounts(cluster) ?? statementsInForce(cluster, plan).map(({ count }) => count);
   return counts.reduce((most, count) => Math.max(most, count), 0);

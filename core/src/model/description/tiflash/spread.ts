@@ -1,4 +1,4 @@
-/** What is assumed about the spread of TiFlash replicas where no file gives their rule. */
+/** Makes the assumption on how TiFlash replicas are spread if no file gives their rule. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message } from '../../../base/messages/message';
@@ -12,8 +12,9 @@ import { dumpedCounts, type TiflashSetting } from './replicas';
 export const usualReplicas = 2;
 
 /**
- * Returns the fewest replicas of a table whose labels no file gives, or undefined where there is no such table. Those replicas
- * are assumed to be spread by PD's location labels. TiDB does that only if the statement names them.
+ * Returns the lowest replica count among the tables whose labels no file gives, or undefined if there is no such
+ * table. Their replicas are assumed to be spread by PD's location labels, which TiDB does only if the statement names
+ * the labels.
  */
 export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSetting[]): number | undefined {
   if (dumpedCounts(cluster)?.length) return undefined;
@@ -25,7 +26,10 @@ export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSet
   );
 }
 
-/** States that assumption where it matters: one failure domain has enough TiFlash stores for all replicas of a Region. */
+/**
+ * Returns the assumption that replicas are spread, if it matters: one failure domain has enough TiFlash stores for
+ * all replicas.
+ */
 export function spreadAssumption(
   replicas: number | undefined,
   nodes: readonly Node[],

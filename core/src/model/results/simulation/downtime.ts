@@ -1,7 +1,10 @@
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { SimulateResult } from '../results';
 
-/** Returns the usual length of the one interruption. Undefined where there are several, as the recovery counts from the first. */
+/**
+ * Returns the usual length of the only interruption. Returns undefined if there are several, because the recovery
+ * time counts from the first.
+ */
 export function usualDowntimeMs({
   client: { recoveredMs, longestMs },
   scenario,

@@ -1,12 +1,12 @@
 import type { Words } from '../../../base/messages/rendered';
 
-/** One line of a simulation's timeline. Its name and `what` read as one sentence. */
+/** One line of a simulation's timeline. `name` followed by `what` reads as one sentence. */
 export interface SimulatedEvent {
   readonly tMs: number;
   readonly what: Words;
   readonly subject: Words;
-  /** The subject as people say it. */
+  /** The readable name of the subject. */
   readonly name: Words;
-  /** Of the event in the scenario file that led to it, from 0. */
+  /** The line of the scenario's event that caused this one, counted from 0. */
   readonly line?: number;
 }

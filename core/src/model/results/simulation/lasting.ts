@@ -1,19 +1,22 @@
-/** What lasts in a simulation. Its figures describe that, and not the seconds in which leaders are elected. */
+/**
+ * Finds the lasting outages of a simulation. Its figures describe these, and not the seconds in which leaders are
+ * elected.
+ */
 
 import type { Words } from '../../../base/messages/rendered';
 
-/** Elections and retries are over within this time. What takes longer is a state. */
+/** The duration from which a disturbance counts as lasting. Elections and retries end sooner. */
 export const lastingMs = 60_000;
 
 /** An outage that lasts: Regions without a quorum, PD without a majority, or no TiDB server. */
 export interface OutageResult {
   readonly what: 'quorums' | 'pd' | 'tidb' | 'tiproxy';
-  /** Of the data that is offline, 0..1. */
+  /** The fraction of the data that is offline, from 0 to 1. */
   readonly share: number;
   readonly fromMs: number;
-  /** Null where it does not end by itself. */
+  /** Null if the outage does not end by itself. */
   readonly toMs: number | null;
-  /** Which parts cause it, and what ends it. */
+  /** A sentence on which parts cause the outage, and what ends it. */
   readonly sentence: Words;
 }
 
@@ -23,7 +26,7 @@ interface Span {
   readonly toMs: number | null;
 }
 
-/** Of the spans that last, the one that costs most: share times duration. One without an end costs more than all others. */
+/** Returns the lasting span with the highest share times duration. A span without an end is worse than all that end. */
 export function worstLasting<One extends Span>(spans: readonly One[]): One | undefined {
   const durationMs = ({ fromMs, toMs }: Span) => (toMs ?? Number.POSITIVE_INFINITY) - fromMs;
   const cost = (span: Span) => span.share * durationMs(span);
@@ -32,7 +35,7 @@ export function worstLasting<One extends Span>(spans: readonly One[]): One | und
     .reduce<One | undefined>((worst, one) => (worst && cost(worst) >= cost(one) ? worst : one), undefined);
 }
 
-/** Of `client.errors`: the worst lasting share of requests that wait or fail. Undefined where all disturbances are short. */
+/** Returns the worst lasting span of `client.errors`, or undefined if all disturbances are short. */
 export function lastingErrors(
   errors: readonly { readonly tMs: number; readonly share: number }[],
 ): Span | undefined {

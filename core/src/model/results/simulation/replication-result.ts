@@ -1,22 +1,22 @@
-/** The course of DR auto-sync in a simulation. */
+/** Describes the states of DR auto-sync during a simulation. */
 
 import type { Words } from '../../../base/messages/rendered';
 
-/** A state at a moment, and what the loss of the primary site costs in it. */
+/** A state at one moment, and the data that losing the primary site would cost in that state. */
 export interface DrMoment {
   readonly tMs: number;
   readonly state: 'sync' | 'async_wait' | 'async' | 'sync_recover';
-  /** Confirmed writes may be missing at the DR site. */
+  /** True if confirmed writes may be missing at the DR site. */
   readonly mayLoseWrites: boolean;
-  /** Writes from this moment on may be at the primary site alone; null where all wait for both sites. */
+  /** The time since which writes may exist only at the primary site. Null if all writes wait for both sites. */
   readonly unsyncedSinceMs: number | null;
-  /** The same for people. */
+  /** The possible loss, in words. */
   readonly loss: Words;
 }
 
 export interface DrAutoSyncResult {
-  /** Each state from its start; the first is that before the first event. */
+  /** Each state with its start time. The first is the state before the first event. */
   readonly states: readonly DrMoment[];
-  /** When the primary site failed, where it does not come back. */
+  /** The moment at which the primary site failed, if it does not come back. */
   readonly primaryLost: DrMoment | null;
 }

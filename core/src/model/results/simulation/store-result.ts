@@ -1,4 +1,4 @@
-/** A store before and after a simulation. */
+/** Describes a store before and after a simulation. */
 
 import type { CatchUp } from '../writes-result';
 
@@ -15,22 +15,22 @@ export interface SimulatedStore {
   readonly address: string;
   readonly role: 'tikv' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
   readonly capacityBytes: number;
-  /** No file gives the size of the disk, so its fill is not known. */
+  /** True if no file gives the size of the disk, so its fill is unknown. */
   readonly isCapacityAssumed?: true;
-  /** What a dump shows on the disk besides the store's data. */
+  /** The bytes that a dump shows on the disk besides the store's data. */
   readonly otherBytes?: number;
-  /** Where several stores are on one disk: the address of the first. Each then has the whole disk as its capacity. */
+  /** If several stores share a disk: the address of the first. Each store then has the whole disk as its capacity. */
   readonly sharedDisk?: string;
-  /** With `sharedDisk`: the bytes of all its stores and other files together. */
+  /** With `sharedDisk`: the total bytes of all stores and other files on the disk. */
   readonly diskBytes?: { readonly before: number; readonly after: number };
   readonly before: StoreMoment;
   readonly after: StoreMoment;
-  /** The share of its Regions that are without a quorum at the end. Absent where none is. */
+  /** The fraction of the store's Regions that have no quorum at the end. Absent if all have one. */
   readonly noQuorum?: number;
-  /** When it crossed PD's low-space line, by default 80 %; null where it did not. */
+  /** The time at which the store crossed PD's low-space threshold, by default 80 %. Null if it did not. */
   readonly fullAtMs: number | null;
-  /** When it reached `storage.reserve-space`, where data is written and it does. */
+  /** The time at which the store reached `storage.reserve-space`. Present only in a simulation with writes. */
   readonly refusesAtMs?: number;
-  /** Where data is written and the store has returned; of all its returns together. */
+  /** How the store caught up, over all of its returns. Present only if data is written and the store has returned. */
   readonly catchUp?: CatchUp;
 }

@@ -1,4 +1,4 @@
-/** What the formulas of backups take from the topology and the plan. */
+/** Collects the inputs of the backup formulas from the topology and the plan. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { ordinarySsd } from '../../../base/facts/hardware';
@@ -12,15 +12,15 @@ import { atEachEnd } from '../intervals';
 import { writeSpeed } from '../storage-inputs';
 import type { Subject } from '../subject';
 
-/** Bytes a second of a disk whose speed no file gives: from an ordinary SSD to a local NVMe disk. */
+/** The bytes a second of a disk whose speed no file gives, ranging from an ordinary SSD to a local NVMe disk. */
 const usualSpeed: Interval = { low: ordinarySsd.bandwidth, mid: 1e9, high: 2e9 };
 
-/** Whether the plan pays for any. */
+/** Returns true if the plan keeps snapshots or a log backup. */
 export function keepsBackups(plan: Plan | undefined): boolean {
   return (plan?.backups.snapshots ?? plan?.backups.log) !== undefined;
 }
 
-/** Whether the files give the bandwidth of every TiKV disk. */
+/** Returns true if the files give the bandwidth of every TiKV disk. */
 export function knowsDiskSpeeds({ cluster }: Subject): boolean {
   const stores = instancesOf(cluster, 'tikv');
   return stores.length > 0 && stores.every(({ resources }) => resources.diskBytesPerSecond !== undefined);
@@ -38,7 +38,7 @@ export function backupInputs(subject: Subject): [string, GivenValue][] {
   ];
 }
 
-/** The stores of one machine share its network. */
+/** Returns the write speed of the slowest store. The stores of one machine share its network. */
 function slowestStore(subject: Subject): GivenValue {
   const line = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
   let slowest = line;

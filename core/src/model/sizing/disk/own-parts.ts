@@ -1,4 +1,4 @@
-/** What an instance puts on its disk, other than copies of Regions. */
+/** Computes what an instance stores on its disk, other than copies of Regions. */
 
 import { cached } from '../../../base/collections/maps';
 import { tr, verbatim } from '../../../base/messages/message';
@@ -20,7 +20,10 @@ const cacheKey = 'storage.remote.cache.capacity';
 const sizeKey = 'storage_retention_size';
 const daySeconds = 86_400;
 
-/** Reads the parts in `month` that do not depend on where PD puts the copies. Not for TiKV, nor TiFlash without S3. */
+/**
+ * Returns a function that lists the parts in `month` that do not depend on PD's placement. Not for TiKV, or TiFlash
+ * without S3.
+ */
 export function ownPartsReader(demand: Demand, month: number): (instance: Instance) => readonly DiskPart[] {
   const { sheet, subject } = demand;
   const tiflashSettings = instanceSettings(subject.cluster, 'tiflash');
@@ -44,7 +47,8 @@ export function ownPartsReader(demand: Demand, month: number): (instance: Instan
           formulaPart('temporary', sheet, subject.workload.knowsData ? 'tidb_temporary' : 'tidb_logs'),
         );
       case 'pd':
-        // A disk that is still to be chosen should have the advised size. One that is there need only hold the files.
+        // A disk that is still to be chosen should have the advised size. An existing disk only needs to hold the
+        // files.
         return once(`pd ${resources.diskBytes === undefined}`, () => [
           ...formulaPart('data', sheet, 'pd_files'),
           ...(resources.diskBytes === undefined ? formulaPart('reserve', sheet, 'pd_reserve') : []),
@@ -61,7 +65,10 @@ export function ownPartsReader(demand: Demand, month: number): (instance: Instan
   };
 }
 
-/** With a size to keep, TiUP gives Prometheus no time, and it grows to that size. */
+/**
+ * Returns the parts of Prometheus under TiUP. With a retention size, TiUP sets no retention time, and the data grows
+ * to that size.
+ */
 function metricsParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   const written = (key: string) => asScalar(find(asMap(node), key)?.value)?.text;
   const size = parseReadableSize(retentionSize(written(sizeKey) ?? ''));
@@ -74,7 +81,7 @@ function metricsParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   return [...samples, ...formulaPart('temporary', sheet, 'profiling_data')];
 }
 
-/** A TidbMonitor has no NgMonitoring. */
+/** Returns the parts of a TidbMonitor, which has no NgMonitoring and so no profiling data. */
 function monitorParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   const retention = value(keptDays(asMap(node)) * daySeconds, sources.topology);
   return formulaPart('metrics', sheet.with([['metrics_retention', retention]]), 'prometheus_samples');
@@ -82,7 +89,7 @@ function monitorParts(sheet: Sheet, { node }: Instance): DiskPart[] {
 
 const tiupDefault = tr('TiUP’s default');
 
-/** The part that a setting gives in bytes. */
+/** Returns a part whose size in bytes comes from a setting. */
 function settingPart(name: DiskPartName, sheet: Sheet, key: string, bytes: number): DiskPart {
   const setting: Factor = {
     name: key.replaceAll('.', '_'),

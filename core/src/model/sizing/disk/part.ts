@@ -1,4 +1,4 @@
-/** A part of a disk's budget, with what `--explain` needs to derive it. */
+/** Defines a part of a disk's budget, with the inputs that `--explain` needs to derive it. */
 
 import { sum } from '../../../base/collections/sum';
 import { type Template, tr } from '../../../base/messages/message';
@@ -11,7 +11,7 @@ import type { End } from '../growing';
 import { type Grower, grown } from '../growing';
 import { lazily } from '../intervals';
 
-/** A number that follows from the cluster, and not from a formula. */
+/** A number that comes from the cluster, and not from a formula. */
 export interface Factor {
   readonly name: string;
   readonly title: Template;
@@ -23,23 +23,26 @@ export interface Factor {
 export interface DiskPart {
   readonly name: DiskPartName;
   readonly bytes: Interval;
-  /** In the names of formulas of `sheet` and of `factors`. */
+  /** The derivation, written with the names of formulas in `sheet` and of `factors`. */
   readonly expression: string;
   readonly sheet: Sheet;
   readonly factors: readonly Factor[];
 }
 
-/** Whole bytes. The ends need samples of the formulas, so they are worked out when they are read. */
+/** Returns an interval of whole bytes. Its ends need samples of the formulas, so they are computed lazily. */
 export function bytesBy(at: (end: End) => number): Interval {
   return lazily((end) => Math.round(at(end)));
 }
 
-/** The large parts all follow the amount of data and its compression, so their ends add up. */
+/**
+ * Sums the parts at one end. The ends can be added, because all large parts depend on the amount of data and its
+ * compression.
+ */
 export function bytesIn(parts: readonly DiskPart[], end: End): number {
   return sum(parts.map(({ bytes }) => bytes[end]));
 }
 
-/** The part that is one formula of the sheet. Nothing where that has no value. */
+/** Returns the part for one formula of the sheet, or an empty list if the formula has no value. */
 export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): DiskPart[] {
   const value = sheet.value(formula);
   if (value === undefined) return [];
@@ -51,7 +54,10 @@ const titles = {
   queries: tr('Growth of the queries until the horizon'),
 } as const satisfies Readonly<Record<Grower, Template>>;
 
-/** A formula after `month` months of growth, or a share of that. Nothing where it has no value. */
+/**
+ * Returns the part for a formula after `month` months of growth, optionally times `share`. Empty if the formula has
+ * no value.
+ */
 export function grownPart(
   name: DiskPartName,
   { sheet, growing }: Demand,

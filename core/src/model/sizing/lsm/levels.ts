@@ -1,31 +1,31 @@
 /**
- * One level of RocksDB's leveled compaction under writes to random keys. Sizes are shares of all keys, and time is counted in
- * writes for each key. Method: Lim, Andersen, Kaminsky, "Towards Accurate and Fast Evaluation of Multi-Stage Log-structured
- * Designs", FAST 2016.
+ * Models one level of RocksDB's leveled compaction under writes to random keys. Sizes are fractions of all keys, and
+ * time is counted in writes for each key. Method: Lim, Andersen, Kaminsky, "Towards Accurate and Fast Evaluation of
+ * Multi-Stage Log-structured Designs", FAST 2016.
  */
 
 /** The settings of one column family that shape its levels. */
 export interface LsmSettings {
   readonly writeBufferBytes: number;
-  /** Files in level 0 that start a compaction. */
+  /** The number of files in level 0 that starts a compaction. */
   readonly l0Trigger: number;
   readonly levelBaseBytes: number;
   readonly multiplier: number;
   readonly targetFileBytes: number;
-  /** With level 0. */
+  /** The number of levels, including level 0. */
   readonly levels: number;
-  /** The sizes follow from the last level, not from the first. */
+  /** True if the target sizes are derived from the last level, instead of from the first. */
   readonly dynamicLevelBytes: boolean;
 }
 
-/** The share of all keys in a level of `size` after it took `writes`. */
+/** Returns the fraction of all keys in a level of `size` after it has received `writes`. */
 export function merged(size: number, writes: number): number {
   return size - (1 - size) * Math.expm1(-writes);
 }
 
 /**
- * The bytes at which each level between level 0 and the last one stays, the upper first. Compaction stops as soon as a level is
- * below its target, half a file on average. Source: RocksDB 7.8, VersionStorageInfo::CalculateBaseBytes.
+ * Returns the steady size in bytes of each level between level 0 and the last, top first. Compaction stops once a
+ * level is below its target, by half a file on average. Source: RocksDB 7.8, VersionStorageInfo::CalculateBaseBytes.
  */
 export function levelBytes(settings: LsmSettings, lastBytes: number): number[] {
   const { levelBaseBytes, multiplier, levels, targetFileBytes } = settings;
@@ -38,8 +38,8 @@ export function levelBytes(settings: LsmSettings, lastBytes: number): number[] {
 }
 
 /**
- * The writes between two compactions of one key out of a level of `size`, which gets them in lots of `lot`. Compaction takes the
- * densest file, so a key range leaves with about twice the level's mean density.
+ * Returns the writes between two compactions of one key out of a level of `size`, which receives writes in batches of
+ * `lot`. Compaction picks the densest file, so a key range leaves with about twice the level's mean density.
  */
 export function lotOut(size: number, lot: number): number {
   const wanted = ((1 - size) * merged(0, lot)) / lot;
@@ -52,10 +52,16 @@ export function lotOut(size: number, lot: number): number {
   return low;
 }
 
-/** Files of the lower level that reach beyond the upper file are rewritten whole. Files for each compaction; fitted to db_bench. */
+/**
+ * The extra files rewritten in each compaction, because lower files that extend beyond the upper file are rewritten
+ * whole. Fitted to db_bench.
+ */
 const overhangFiles = 0.15;
 
-/** Entries that compaction writes into a level of `size`, for each write. Level 0 is compacted whole, so nothing overhangs. */
+/**
+ * Returns the entries that compaction writes into a level of `size`, for each write. Level 0 is compacted whole, so
+ * it has no overhang.
+ */
 export function rewrites(size: number, lot: number, isFromLevel0: boolean): number {
   return (merged(size, lot) + (isFromLevel0 ? 0 : overhangFiles * merged(0, lot))) / lot;
 }

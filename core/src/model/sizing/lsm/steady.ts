@@ -1,26 +1,26 @@
-/** A RocksDB that holds its data and takes writes to random keys for ever. */
+/** Models a RocksDB in its steady state: a constant amount of data, and endless writes to random keys. */
 import { type LsmSettings, levelBytes, lotOut, rewrites } from './levels';
 
-/** Sizes after compression, as shares of the size before. */
+/** The sizes after compression, as fractions of the size before. */
 export interface LevelCompression {
-  /** Level 0, then the levels that are in use; the last entry holds for the rest. */
+  /** The ratios for level 0, then for the levels in use. The last entry applies to all further levels. */
   readonly byLevel: readonly number[];
-  /** Of the last level, where it has a setting of its own. */
+  /** The ratio of the last level, if it has its own setting. */
   readonly bottommost: number | undefined;
 }
 
 export interface SteadyLsm {
-  /** Bytes that flushes write for each byte written. */
+  /** The bytes that flushes write for each byte written. */
   readonly flush: number;
-  /** Bytes that compaction writes for each byte written. It reads about as much. */
+  /** The bytes that compaction writes for each byte written. It reads about as much. */
   readonly compaction: number;
-  /** Bytes of all levels below level 0 for each byte of the last one. */
+  /** The bytes in all levels below level 0 for each byte in the last level. */
   readonly space: number;
-  /** Counted over the levels that are in use. */
+  /** The index of the last level, counting only the levels in use. */
   readonly lastLevel: number;
 }
 
-/** `dataBytes`: live data before compression. */
+/** Returns the amplification in the steady state. `dataBytes` is the live data before compression. */
 export function steadyLsm(
   settings: LsmSettings,
   dataBytes: number,

@@ -1,4 +1,4 @@
-/** The size of TiKV's block cache: by default, and as the settings give it. */
+/** Computes the size of TiKV's block cache, by default and from the settings. */
 
 import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
@@ -9,10 +9,10 @@ import { amountIn, type InstanceSettings } from '../../../input/config/instance-
 
 const share = new Sheet(memory, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
 
-/** Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
+/** The default share with the partitioned engine. Source: TiKV, RAFTSTORE_V2_BLOCK_CACHE_RATE. */
 export const partitionedShare = 0.3;
 
-/** The share of its memory that TiKV takes for the block cache where no size is set. */
+/** Returns the fraction of its memory that TiKV uses for the block cache if no size is set. */
 export function defaultCacheShare(isPartitioned = false): number {
   return isPartitioned ? partitionedShare : share;
 }
@@ -25,8 +25,8 @@ const raftKey = 'raftdb.defaultcf.block-cache-size';
 export const cacheKeys = [capacityKey, ...familyKeys, raftKey];
 
 /**
- * Bytes, and the key that gives them. Undefined where TiKV takes its share of the memory. Where the three column families
- * have a size each, as old files do, their sum is the cache. Since v7.3 it even replaces the capacity.
+ * Returns the configured size in bytes and its key, or undefined if TiKV uses its default share. If all three column
+ * families have a size, as in old files, the cache is their sum. Since v7.3 that sum even overrides the capacity.
  * Source: TiKV, src/config/mod.rs, compatible_adjust.
  */
 export function statedCache({

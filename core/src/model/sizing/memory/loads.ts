@@ -1,4 +1,4 @@
-/** What a workload adds to the memory of each component: peers, data, sessions, queries and changes. */
+/** Lists what a workload adds to the memory of each component: peers, data, sessions, queries and changes. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -11,19 +11,22 @@ import type { LoadName } from './process-needs';
 
 export interface MemoryLoad {
   readonly component: Component;
-  /** The input of a process's sheet. */
+  /** The name of the input in a process's sheet. */
   readonly name: LoadName;
-  /** The formulas that count the things and their bytes. Undefined where the workload does not give them. */
+  /** The formulas for the number of items and for their bytes. Undefined if the workload does not give them. */
   readonly count: string | undefined;
   readonly memory: string | undefined;
-  /** Makes both the total of all nodes. */
+  /** The factor that turns `count` and `memory` into totals over all nodes. */
   readonly factor: number;
   readonly grows: Grower;
-  /** The copies that the total covers, where it goes with the copies. Else it is shared evenly. */
+  /** The number of copies that the total covers, if the load follows the copies. Otherwise the load is divided evenly. */
   readonly copies?: number;
 }
 
-/** Returns at least one load for each component. PD is last: where it shares a machine, the others name the shortage. */
+/**
+ * Returns at least one load for each component. PD is last, so that a shortage on a shared machine is reported for
+ * the other component.
+ */
 function memoryLoadsOf(subject: Subject): MemoryLoad[] {
   const { cluster, workload, stores, replicas, copies, measured } = subject;
   const load =
@@ -54,7 +57,7 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
     {
       ...ofData('tikv', 'peers_per_store', 'peers_per_store', 'memory_peers'),
       factor: stores,
-      // Measurements are of the copies that exist. The formulas count all that the rules ask for.
+      // Measurements cover the copies that exist, but the formulas count all copies that the rules ask for.
       copies: measured.peers === undefined ? replicas : copies,
     },
     ofQueries('tikv', 'running_requests', 'tikv_requests', 'all_requests_memory'),
@@ -67,7 +70,7 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
   ];
 }
 
-/** Returns the same loads by their component. */
+/** Returns the memory loads, grouped by component. */
 export const memoryLoadsByComponent = remembered((subject: Subject) =>
   groupBy(memoryLoadsOf(subject), ({ component }) => component),
 );

@@ -1,4 +1,4 @@
-/** The memory budget of each machine and Pod, from the needs of its processes. */
+/** Computes the memory budget of each machine and Pod from the needs of its processes. */
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -21,21 +21,21 @@ import {
 export interface BudgetedProcess {
   readonly instance: Instance;
   readonly needs: ProcessNeeds;
-  /** Its `resource_control.memory_limit` or its Pod's limit, where that is less than the machine has. */
+  /** The process's cap: its `resource_control.memory_limit` or its Pod's limit, if that is less than the machine has. */
   readonly capBytes: number | undefined;
 }
 
-/** More memory is needed or allowed than a machine has, or than the cap of one process. */
+/** An amount of needed or allowed memory that exceeds the machine, or the cap of one process. */
 export interface MemoryExcess {
-  /** `failed`: `bytes` are needed. `warning`: the processes only allow themselves so much. */
+  /** `failed`: `bytes` are needed. `warning`: only the processes' own limits add up to `bytes`. */
   readonly status: 'failed' | 'warning';
   /** `caches`: the block caches alone take too large a share of `ofBytes`. */
   readonly cause: 'caches' | 'processes';
-  /** The process that is beyond its own cap. Undefined where the budget's total is exceeded. */
+  /** The process that exceeds its own cap. Undefined if the budget's total is exceeded. */
   readonly capped: BudgetedProcess | undefined;
   readonly bytes: number;
   readonly ofBytes: number;
-  /** Of the block caches, also those of other clusters. */
+  /** The size of the block caches, including those of other clusters. */
   readonly cacheBytes: number;
 }
 
@@ -43,11 +43,11 @@ export interface MemoryBudget extends OwnBudget {
   readonly resource: 'memory';
   readonly processes: readonly BudgetedProcess[];
   readonly system: SystemNeeds;
-  /** The processes of other clusters on the machine. They are one part `caches` without `of`. */
+  /** The processes of other clusters on the machine. They appear as one part `caches` without `of`. */
   readonly tenants: Tenants | undefined;
-  /** False where parts are missing, because they are shares of a memory that no file gives. */
+  /** False if parts are missing, because they are fractions of a memory size that no file gives. */
   readonly isComplete: boolean;
-  /** All that does not fit. The first makes a status of `failed` or `warning`. No other code compares memory with its limits. */
+  /** Everything that does not fit. The first excess sets the status. No other code compares memory with its limits. */
   readonly excesses: readonly MemoryExcess[];
 }
 
@@ -55,18 +55,24 @@ export interface BudgetExcess extends MemoryExcess {
   readonly budget: MemoryBudget;
 }
 
-/** TiKV expects to take its cache ÷ 0.6. Source: tikv/tikv, src/config/mod.rs. */
+/**
+ * The largest fraction of memory for block caches, because TiKV expects to use its cache ÷ 0.6. Source: tikv/tikv,
+ * src/config/mod.rs.
+ */
 const cacheShareMost = 0.6;
 
 const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
 
-/** The budgets without any load: what the settings alone take. They need no description, so a rule can afford them. */
+/**
+ * Returns the budgets without any load, from the settings alone. They need no description, so they are cheap enough
+ * for a rule.
+ */
 export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): readonly MemoryBudget[] {
   const own = planOfIdleMemory(plan);
   return cached(byPlan(cluster), own, () => machineBudgets(cluster, own, (_, idle) => idle));
 }
 
-/** One budget for each machine or Pod, in the order of the file. `loaded` gives the needs of a process under its load. */
+/** Returns one budget for each machine or Pod, in file order. `loaded` returns the needs of a process under its load. */
 export function machineBudgets(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -97,7 +103,10 @@ export function machineBudgets(
   });
 }
 
-/** The budget of an equal process that is alone too, if its machine is the same. A keystroke may ask for a thousand. */
+/**
+ * Copies the budget of an equal lone process if the machines are equal too. This saves time, because a keystroke may
+ * need a thousand budgets.
+ */
 function copyFor(
   model: MemoryBudget | undefined,
   scope: string,
@@ -123,7 +132,10 @@ function capOf(instance: Instance): number | undefined {
   return seen?.origin === 'plan' ? undefined : seen?.value;
 }
 
-/** The machine's memory. A process that is alone has its own cap, in a Pod and where the machine is not known. */
+/**
+ * Returns the memory available to a budget: the machine's, or the cap of a lone process in a Pod or on an unknown
+ * machine.
+ */
 function totalOf(instances: readonly Instance[]): { bytes: number; isCap: boolean } | undefined {
   const machine = Math.max(...instances.map(({ resources }) => resources.machineMemoryBytes?.value ?? 0));
   const [alone] = instances.length === 1 ? instances : [];
@@ -185,7 +197,7 @@ function excessOf(
   ofBytes: number | null | undefined,
   capped?: BudgetedProcess,
 ): MemoryExcess | undefined {
-  // A share of the memory, divided by the same share, may be a fraction of a byte more.
+  // Allow one byte of rounding, because a limit may be a share of the memory divided by that same share.
   if (ofBytes === null || ofBytes === undefined || Math.max(needed, (limit ?? 0) - 1) <= ofBytes)
     return undefined;
   const cause = cacheBytes > cacheShareMost * ofBytes ? 'caches' : 'processes';
@@ -194,7 +206,7 @@ function excessOf(
     : { status: 'warning', cause, capped, bytes: limit ?? 0, ofBytes, cacheBytes };
 }
 
-/** Returns the excess of the whole and those of the caps, the worst first. */
+/** Returns the excess of the whole machine and those of the caps, worst first. */
 function excessesOf(
   whole: MemoryExcess | undefined,
   processes: readonly BudgetedProcess[],
@@ -205,7 +217,7 @@ function excessesOf(
     const isTotal = processes.length === 1 && capBytes === totalBytes;
     return (!isTotal && excessOf(needs.bytes, needs.limitBytes, cacheBytesOf(one), capBytes, one)) || [];
   });
-  // Where every process is beyond its cap, the whole says nothing new, unless it is worse.
+  // If every process exceeds its cap, the excess of the whole adds nothing, unless it is worse.
   const isNew =
     ofCaps.length < processes.length ||
     (whole?.status === 'failed' && ofCaps.every(({ status }) => status !== 'failed'));
@@ -228,7 +240,7 @@ export function worstExcessFirst(a: MemoryExcess, b: MemoryExcess): number {
   );
 }
 
-/** Returns 0 for a process without a block cache, or with one of unknown size. */
+/** Returns the size of a process's block cache, or 0 if it has none or the size is unknown. */
 export function cacheBytesOf({ needs }: BudgetedProcess): number {
   return needs.cacheBytes ?? 0;
 }

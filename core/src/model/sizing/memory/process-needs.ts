@@ -1,4 +1,7 @@
-/** What one process needs of the memory, part by part, and what it allows itself. None knows of its neighbours. */
+/**
+ * Computes the memory that one process needs, part by part, and its own limit. Each process ignores the others on its
+ * machine.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { once, remembered } from '../../../base/collections/remembered';
@@ -24,28 +27,28 @@ import { memorySettings } from './settings';
 export interface MemoryPart {
   readonly name: MemoryPartName;
   readonly formula: string;
-  /** The range is sampled when it is read. */
+  /** The size of the part. The range is sampled when it is read. */
   readonly bytes: Interval;
 }
 
-/** Equal processes share one of these. */
+/** The memory needs of a process. Equal processes share one object. */
 export interface ProcessNeeds {
-  /** Derives each part and the limit. */
+  /** The sheet that derives each part and the limit. */
   readonly sheet: Sheet;
   readonly parts: readonly MemoryPart[];
-  /** The sum of the parts' middles. */
+  /** The sum of the parts' middle estimates. */
   readonly bytes: number;
-  /** Of the block cache. Undefined for a process without one, and where its size is not known. */
+  /** The size of the block cache. Undefined for a process without one, or if the size is unknown. */
   readonly cacheBytes: number | undefined;
-  /** False where a part is a share of a memory that no file gives. That part is left out. */
+  /** False if a part is a fraction of a memory size that no file gives. That part is left out. */
   readonly isComplete: boolean;
-  /** What it allows itself. Undefined where it has no limit, or the limit is not known. */
+  /** The process's own limit. Undefined if it has none, or the limit is unknown. */
   readonly limitBytes: number | undefined;
   readonly limitFormula: string | undefined;
   readonly kind: Kind;
 }
 
-/** The formula of each part. */
+/** The formulas for the parts and the limit of one kind of process. */
 interface Kind {
   readonly parts: readonly (readonly [MemoryPartName, string])[];
   readonly limit?: string;
@@ -98,7 +101,7 @@ const kinds: Partial<Record<Role | 'write' | 'compute', Kind>> = {
   alertmanager: { parts: [['caches', 'alertmanager_caches']] },
 };
 
-/** What the workload puts on one process, by the names of the formulas. */
+/** The name of a load that the workload puts on one process, as the formulas call it. */
 export type LoadName = (typeof loadNames)[number];
 
 const loadNames = [
@@ -112,7 +115,7 @@ const loadNames = [
   'columnar_data',
 ] as const;
 
-/** The loads are formulas of the cluster's sheet, and inputs here. */
+/** The formulas and inputs for one process. The loads are formulas in the cluster's sheet, but inputs here. */
 const catalogue = once(() => {
   const used = ['peer_memory', 'memory_peers', 'pd_region_memory'];
   const loads = regions.filter(({ name }) => loadNames.some((load) => load === name));
@@ -127,7 +130,7 @@ const catalogue = once(() => {
   };
 });
 
-/** The memory formulas with these values. The plan's own formulas count before `overrides`. */
+/** Returns a sheet of the memory formulas with these values. The plan's own formulas take priority over `overrides`. */
 export function memorySheet(
   given: Iterable<readonly [string, GivenValue]>,
   overrides: readonly Override[],
@@ -138,7 +141,10 @@ export function memorySheet(
   return new Sheet(formulas, inputs, new Map(given), [...overrides, ...planOverrides(plan)]);
 }
 
-/** Without the memory of the machine, the limit of the cache is unknown, and the need is that of all tables. */
+/**
+ * Removes the quota of the statistics cache, which is unknown without the machine's memory. The cache then holds all
+ * tables.
+ */
 const statisticsWithoutQuota = { name: 'statistics_quota', expression: '1 PB', source: sources.assumption };
 
 const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>());
@@ -149,7 +155,7 @@ export function planOfIdleMemory(plan: Plan | undefined): Plan | undefined {
   return plan?.formulas.length || tableCount || cdc ? plan : undefined;
 }
 
-/** The needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
+/** Returns the needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
 export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, ProcessNeeds> {
   return cached(byPlan(cluster), planOfIdleMemory(plan), () => {
     const settingsOf = memorySettings(cluster);
@@ -208,7 +214,7 @@ function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
   return {
     kind,
     sheet,
-    // Queries take nothing in the middle of an idle process, but the high end counts.
+    // Keep `queries` even though its middle estimate is 0 in an idle process, because its high end counts.
     parts: known.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
     bytes: sum(known.map(({ bytes }) => bytes.mid)),
     cacheBytes: known.find(({ name }) => name === 'block-cache')?.bytes.mid,
@@ -218,9 +224,9 @@ function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
   };
 }
 
-/** What the operating system and its page cache need of a machine or a Pod. */
+/** The memory that the operating system and its page cache need on a machine or in a Pod. */
 export interface SystemNeeds {
-  /** Derives `system_memory`. */
+  /** The sheet that derives `system_memory`. */
   readonly sheet: Sheet;
   readonly bytes: Interval;
 }
@@ -231,12 +237,12 @@ const outside = {
   source: tr('outside the limit of the Pod or process'),
 };
 
-/** The memory of an idle process that the page cache is measured against: that of stores and of Prometheus. */
+/** Returns the idle memory of a process that the page cache is sized from. Only stores and Prometheus count. */
 export function storingBytes({ role }: Instance, idle: ProcessNeeds): number {
   return role === 'tikv' || role === 'tiflash' || role === 'monitoring' ? idle.bytes : 0;
 }
 
-/** A cgroup pays for its page cache, and only a whole machine for the operating system. */
+/** Returns the system's needs. A cgroup includes its page cache, but only a whole machine includes the operating system. */
 export function systemNeeds(storing: number, isMachine: boolean, plan: Plan | undefined): SystemNeeds {
   const sheet = memorySheet([['storing_memory', value(storing, derived)]], isMachine ? [] : [outside], plan);
   return { sheet, bytes: sheet.value('system_memory') ?? exactly(0) };

@@ -1,4 +1,4 @@
-/** The settings and versions that replace a default of the memory formulas. */
+/** Overrides the defaults of the memory formulas according to settings and versions. */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
@@ -13,7 +13,7 @@ import { partitionedShare, statedCache } from './cache-bytes';
 
 const readers = { tikv: ofTiKV, tidb: ofTiDB, tiflash: ofTiFlash, tiproxy: ofTiProxy };
 
-/** The formulas that the settings of an instance replace. A value that cannot be read counts as not set. */
+/** Returns a function that lists the overrides for an instance's settings. An unreadable value counts as unset. */
 export const memorySettings = remembered((cluster: Cluster) => {
   const byRole = new Map<Role, (instance: Instance) => readonly Override[]>();
   for (const role of ['tikv', 'tidb', 'tiflash', 'tiproxy'] as const) {
@@ -33,7 +33,7 @@ function byVersion(name: string, expression: string, version: string): Override 
   return { name, expression, source };
 }
 
-/** For keys where 0 means the default. */
+/** Returns an override for each size that is set. Only for keys for which 0 means the default. */
 function sizes({ stated }: InstanceSettings, keys: Readonly<Record<string, string>>): Override[] {
   const overrides: Override[] = [];
   for (const [name, key] of Object.entries(keys)) {
@@ -43,7 +43,7 @@ function sizes({ stated }: InstanceSettings, keys: Readonly<Record<string, strin
   return overrides;
 }
 
-/** Source: TiKV, src/config/mod.rs. The later of two overrides counts. */
+/** Returns TiKV's overrides. The later of two overrides wins. Source: TiKV, src/config/mod.rs. */
 function ofTiKV(settings: InstanceSettings): Override[] {
   const own = sizes(settings, {
     tikv_memory_limit: 'memory-usage-limit',
@@ -57,7 +57,7 @@ function ofTiKV(settings: InstanceSettings): Override[] {
   const cache = statedCache(settings);
   if (cache !== undefined) own.push(set('block_cache', `${cache.bytes} B`, cache.key));
   if (!isPartitionedEngine(settings.stated('storage.engine'))) return own;
-  // Each Region has memtables of its own there, so they fill their common limit.
+  // In the partitioned engine each Region has its own memtables, so they fill their common limit.
   return [
     set('block_cache_share', `${partitionedShare}`, 'storage.engine'),
     set('tikv_memtables', 'min(20 % * memory_seen, 8 GiB)', 'storage.engine'),
@@ -70,14 +70,15 @@ function ofTiKV(settings: InstanceSettings): Override[] {
 export const inMemoryKey = 'in-memory-engine.capacity';
 export const blobCacheKey = 'rocksdb.defaultcf.titan.blob-cache-size';
 
-/** Returns the caches that are beside the block cache. Source: TiDB documentation, tikv-configuration-file. */
+/** Returns the overrides for the caches other than the block cache. Source: TiDB documentation, tikv-configuration-file. */
 function otherCaches(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const flag = (key: string) =>
     stated(key) === undefined ? undefined : stated(key)?.toLowerCase() === 'true';
   const overrides: Override[] = [];
   if (atLeast(version, 'v8.5.0') && flag('in-memory-engine.enable')) {
-    // By default the engine gets a fifth of the block cache, at most 5 GiB, and the block cache gives up half of that.
+    // By default the engine uses a fifth of the block cache's size, at most 5 GiB, and the block cache shrinks by
+    // half of that.
     const usual = set('in_memory_engine', 'min(5 GiB, 20 % * block_cache) / 2', 'in-memory-engine.enable');
     overrides.push(usual, ...sizes(settings, { in_memory_engine: inMemoryKey }));
   }
@@ -94,7 +95,7 @@ function otherCaches(settings: InstanceSettings): Override[] {
   return overrides;
 }
 
-/** Source: TiDB documentation, configure-memory-usage and system-variables. */
+/** Returns TiDB's overrides. Source: TiDB documentation, configure-memory-usage and system-variables. */
 function ofTiDB(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'tikv-client.copr-cache.capacity-mb';
@@ -107,7 +108,10 @@ function ofTiDB(settings: InstanceSettings): Override[] {
   return [...own, quota ?? byVersion('tidb_memory_limit', 'memory_seen', version)];
 }
 
-/** The limit is a share below 1, else bytes; 0 is none. Source: TiDB documentation, tiflash-configuration. */
+/**
+ * Returns TiFlash's overrides. A limit below 1 is a fraction, a larger one is bytes, and 0 is none. Source: TiDB
+ * documentation, tiflash-configuration.
+ */
 function ofTiFlash(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'profiles.default.max_memory_usage_for_all_queries';

@@ -3,15 +3,18 @@ import { isClustered, type TableKey } from './bytes';
 import type { SizedTable } from './regions';
 
 export interface HotTable extends SizedTable {
-  /** Of all writes: as much as the table has of the tables' data, all of them taken to be inserts. */
+  /**
+   * The fraction of all writes that one hot Region receives. Writes are assumed to be inserts, in proportion to the
+   * table's size.
+   */
   readonly share: number;
 }
 
-/** The tables whose inserts all go to their last Region, the largest first. */
+/** Returns the tables whose inserts all arrive in their last Region, largest share first. */
 export function hotTables(tables: readonly SizedTable[]): HotTable[] {
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
   const all = sum(tables.map(bytesOf));
-  // Each partition has a last Region of its own.
+  // Each partition has its own last Region.
   const shareOf = (one: SizedTable) =>
     (all > 0 ? bytesOf(one) / all : 1 / tables.length) / (one.table.partitions?.value ?? 1);
   return tables
@@ -21,9 +24,9 @@ export function hotTables(tables: readonly SizedTable[]): HotTable[] {
 }
 
 /**
- * The places in a partition where its rows arrive with rising keys; undefined where keys are random. Without a clustered
- * primary key, rows are stored by _tidb_rowid, which rises whatever the primary key is. AUTO_RANDOM has 5 shard bits by
- * default; for SHARD_ROW_ID_BITS, 4 are assumed.
+ * Returns the number of points in a partition at which rows arrive with increasing keys, or undefined for random
+ * keys. Without a clustered primary key, rows are stored by _tidb_rowid, which always increases. AUTO_RANDOM has 5
+ * shard bits by default; for SHARD_ROW_ID_BITS, 4 are assumed.
  */
 export function shardsOf(table: TableKey): number | undefined {
   const primary = table.primary?.value;

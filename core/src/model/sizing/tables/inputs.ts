@@ -1,4 +1,4 @@
-/** What the formulas take from the plan's tables. */
+/** Collects the inputs of the formulas from the plan's tables. */
 
 import { sum } from '../../../base/collections/sum';
 import { message, tr } from '../../../base/messages/message';
@@ -42,12 +42,12 @@ export function tableInputs(tables: readonly SizedTable[], regionBytes: number):
   };
 }
 
-/** One for each partition, unless PD merges them. */
+/** Returns the minimum number of Regions of a table: one for each partition, unless PD merges them. */
 function leastRegions({ table, rows }: SizedTable): number {
   return Math.min(rows.regions, table.partitions?.value ?? 1);
 }
 
-/** Where no table gives it, what a row mostly is. */
+/** Returns a mean size over all rows of the tables, or a typical row size if no table gives one. */
 function meanOverRows(
   tables: readonly SizedTable[],
   bytesOf: (table: Table) => Interval | undefined,
@@ -61,7 +61,7 @@ function meanOverRows(
   return value(add(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / all)))), sources.plan);
 }
 
-/** TiFlash has the rows, and no indexes. */
+/** Returns the inputs for TiFlash, which stores the rows but no indexes. */
 function columnar(tables: readonly SizedTable[]): Inputs['given'] {
   const copied = tables.flatMap(({ table: { rows, row, tiflash }, rows: part }) => {
     const bytes =

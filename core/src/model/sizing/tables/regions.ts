@@ -1,4 +1,4 @@
-/** The keys and Regions of each table's rows and of its indexes. */
+/** Computes the keys and Regions of each table's rows and indexes. */
 
 import { sum } from '../../../base/collections/sum';
 import type { Table } from '../../../input/formats/plan/plan';
@@ -6,36 +6,39 @@ import { indexCount, indexEntryBytes, tableBytes } from './bytes';
 
 export interface RegionLimits {
   readonly regionBytes: number;
-  /** At which a Region is split, however small they are. */
+  /** The number of keys at which a Region is split, however small the entries are. */
   readonly regionKeys: number;
-  /** Up to which PD merges Regions of different tables; undefined where it does not. */
+  /** The size up to which PD merges Regions of different tables. Undefined if PD does not merge them. */
   readonly mergeBytes: number | undefined;
 }
 
-/** The rows of a table, or all its indexes. One copy before compression. */
+/** The rows of a table, or all of its indexes, as one copy before compression. */
 export interface TablePart {
   readonly bytes: number;
   readonly entryBytes: number | undefined;
   readonly keys: number | undefined;
-  /** Full ones; a fraction where it shares a Region with its neighbours. */
+  /** The number of full Regions. It is a fraction if the part shares a Region with adjacent tables. */
   readonly regions: number;
 }
 
 export interface SizedTable {
   readonly table: Table;
-  /** Its place in the list where the plan gives it no name. */
+  /** The table's name, or its position in the list if the plan gives no name. */
   readonly name: string;
   readonly rows: TablePart;
   readonly indexes: TablePart;
 }
 
 /**
- * What PD merges grows beyond the size up to which it merges, and seldom to three times that. Source: tikv/pd
- * pkg/schedule/checker/merge_checker.go, played over partitions of one size.
+ * The mean size of a merged Region, as a multiple of the merge threshold; it seldom reaches 3. Source: tikv/pd
+ * pkg/schedule/checker/merge_checker.go, simulated on partitions of equal size.
  */
 export const grownTo = 1.6;
 
-/** `dataBytes` is of the whole cluster: tables without a size share what the others leave, and together they have no more. */
+/**
+ * Returns the tables with their sizes. `dataBytes` is the whole cluster's data: tables without a size share the
+ * remainder, and the sum never exceeds it.
+ */
 export function sizedTables(
   tables: readonly Table[],
   dataBytes: number | undefined,
@@ -55,7 +58,7 @@ export function sizedTables(
       const bytes = sizes[at] === undefined ? restEach * pieces : (keys ?? 0) * (entryBytes ?? 0);
       return { bytes, entryBytes, keys, regions: regionsOf(pieces, bytes, keys ?? 0, own) };
     };
-    // TiFlash has a rule for the rows of each partition, and PD does not merge across the edge of a rule.
+    // TiFlash has a rule for the rows of each partition, and PD does not merge across the boundary of a rule.
     const hasRules = (table.tiflash?.value ?? 0) > 0;
     return {
       table,
@@ -66,7 +69,10 @@ export function sizedTables(
   });
 }
 
-/** Each piece begins with a Region. It is split by bytes or by keys, and PD merges small ones, of other tables too. */
+/**
+ * Returns the number of Regions. Each piece starts with one Region, which is split by bytes or keys. PD merges small
+ * Regions, also across tables.
+ */
 function regionsOf(pieces: number, bytes: number, keys: number, limits: RegionLimits): number {
   const { regionBytes, regionKeys, mergeBytes } = limits;
   const full = Math.max(bytes / regionBytes, keys / regionKeys);

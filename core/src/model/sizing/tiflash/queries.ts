@@ -1,4 +1,4 @@
-/** The load of the queries that run in TiFlash, as a plan has measured or described it. */
+/** Computes the load of the queries that run in TiFlash, as a plan has measured or described it. */
 
 import type { Override } from '../../../engines/formula/sheet';
 import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
@@ -12,12 +12,12 @@ export const tiflashMeasures = [
   ['tiflashNetwork', 'network'],
 ] as const;
 
-/** Returns whether the plan says how much CPU the queries of TiFlash take. */
+/** Returns true if the plan says how much CPU the queries of TiFlash use. */
 export function knowsTiflashCpu(plan: Plan | undefined): boolean {
   return plan?.observed.tiflashCpu !== undefined || (plan?.workload.analytics.length ?? 0) > 0;
 }
 
-/** Returns whether the plan gives any load of TiFlash's queries. */
+/** Returns true if the plan gives any load for TiFlash's queries. */
 export function hasTiflashQueries(plan: Plan | undefined): boolean {
   return (
     (plan?.workload.analytics.length ?? 0) > 0 ||
@@ -25,7 +25,7 @@ export function hasTiflashQueries(plan: Plan | undefined): boolean {
   );
 }
 
-/** Returns the formulas for the cores that `workload.analytics` takes: in the mean, and to meet the tightest deadline. */
+/** Returns the formulas for the cores that `workload.analytics` needs: on average, and to meet the tightest deadline. */
 export function analyticOverrides(plan: Plan | undefined): Override[] {
   const queries = plan?.workload.analytics ?? [];
   if (queries.length === 0) return [];

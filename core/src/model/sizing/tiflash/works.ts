@@ -1,4 +1,4 @@
-/** What TiFlash needs for its data, its queries and the writes that it applies. */
+/** Computes what TiFlash needs for its data, its queries and the writes that it applies. */
 
 import { sum } from '../../../base/collections/sum';
 import type { Component } from '../../results/resource';
