@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 
-/** Words the assumptions that are made if neither files nor dumps give PD's state. */
+/** The messages for the assumptions that are made if neither files nor dumps give PD's state. */
 export const messages = {
   settings: tr('PD uses the settings of this file: no dump of its configuration was given.'),
   running: tr('PD’s state comes from the dumps ({what}).'),

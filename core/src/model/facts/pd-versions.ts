@@ -1,4 +1,4 @@
-/** A change between versions of PD that affects whether copies are repaired, or how fast. */
+/** Lists the changes between versions of PD that affect whether copies are repaired, or how fast. */
 import { broughtBy } from '../../base/facts/versions';
 
 interface PdChange {

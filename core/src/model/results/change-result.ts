@@ -1,4 +1,4 @@
-/** The JSON of `change`. Within a schema version, keys may be added but never renamed. */
+/** Defines the JSON of `change`. Within a schema version, keys may be added but never renamed. */
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Warned } from './results';

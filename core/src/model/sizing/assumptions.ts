@@ -1,4 +1,4 @@
-/** The messages for the assumptions of sizing. */
+/** Words the assumptions of sizing, and the sources of its values. */
 import { tr } from '../../base/messages/message';
 
 export const assumed = {

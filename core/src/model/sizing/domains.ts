@@ -1,4 +1,4 @@
-/** A failure domain over which TiKV's copies are spread. */
+/** Groups TiKV's stores into the failure domains over which their copies are spread. */
 import { groupBy } from '../../base/collections/maps';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';

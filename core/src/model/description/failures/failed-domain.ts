@@ -1,6 +1,6 @@
 import { atLikelyPlace, type Node } from '../nodes';
 
-/** Defines a failure domain as a list of the nodes that fail together. */
+/** The nodes that fail together. */
 export interface FailedDomain {
   /** The path as the user wrote it, coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`, or `s3`. */
   readonly path: string;
