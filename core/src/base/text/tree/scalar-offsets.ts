@@ -80,7 +80,7 @@ function alignLines(
       i += 1;
       at += 1;
     } else if (here === ' ' || here === '\t') {
-      at += 1; // trailing blanks of a folded line are dropped
+      at += 1; // Folding drops the trailing blanks of a line.
     } else {
       return undefined;
     }

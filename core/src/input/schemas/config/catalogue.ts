@@ -89,7 +89,7 @@ export function configSentences(): {
 }
 
 function packed(): PackedTable {
-  table ??= JSON.parse(catalogueText) as PackedTable; // Made by our own compiler, checked by its test.
+  table ??= JSON.parse(catalogueText) as PackedTable; // Our generator writes and tests this text.
   return table;
 }
 
@@ -104,7 +104,7 @@ function lazyKeys(component: ConfigComponent): ReadonlyMap<string, () => ConfigK
     for (const [section, rows] of Object.entries(packed().keys[component] ?? {})) {
       const path = (name: string) => (section === '' ? name : `${section}.${name}`);
       for (const row of rows) {
-        if (row[0] === '*') continue; // The learner inherits TiKV's keys: `configKey` looks there.
+        if (row[0] === '*') continue; // The learner inherits TiKV's keys through `configKey`.
         const rare = packed().rare[row[4]] ?? {};
         const key = once(() => unpacked(component, path(row[0]), row, rare));
         keys.set(path(row[0]), key);

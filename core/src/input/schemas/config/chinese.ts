@@ -10,7 +10,7 @@ export function catalogueText(english: string): Template {
 }
 
 export function chineseOf(english: string): string | undefined {
-  chinese ??= decoded(JSON.parse(chineseText) as PackedChinese); // Made by our own compiler, checked by its test.
+  chinese ??= decoded(JSON.parse(chineseText) as PackedChinese); // Our generator writes and tests this text.
   return chinese.get(english);
 }
 

@@ -13,7 +13,7 @@ export type ConfigFields = 1 | string | { readonly [name: string]: ConfigFields 
 
 /** Returns the kept fields of a component, or undefined if its map is passed on unchanged. */
 export function configFieldsOf(component: ConfigComponent): ConfigFields | undefined {
-  table ??= JSON.parse(configFieldsText) as Table; // Made by our own compiler.
+  table ??= JSON.parse(configFieldsText) as Table; // Our generator writes this text.
   return table[component];
 }
 
