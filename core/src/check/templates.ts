@@ -1,7 +1,7 @@
 import type { Finding } from '../base/findings/finding';
 import type { Arguments } from '../base/messages/message';
 import { absolute } from '../base/text/tree/place';
-import { isBlank } from '../base/text/yaml/blanks';
+import { isAddressPlaceholder } from '../base/text/yaml/blanks';
 import { isGenerated, isTemplate } from '../base/text/yaml/templates';
 import { templateIn } from '../workspace/unfilled';
 import type { AnalysedFile } from '../workspace/workspace';
@@ -34,9 +34,9 @@ export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boo
 /** Returns true if a finding is about a placeholder such as `<ip>`. Two equal placeholders are not one machine. */
 function dependsOnBlank({ code, at, message: { args } }: Finding): boolean {
   if (code === 'tiup/blank-address') return false;
-  if (isBlank(at.block.text.slice(at.from, at.to))) return true;
+  if (isAddressPlaceholder(at.block.text.slice(at.from, at.to))) return true;
   return Object.values(args).some(
-    (value) => typeof value === 'string' && isBlank(value.replace(/:\d+$/, '')),
+    (value) => typeof value === 'string' && isAddressPlaceholder(value.replace(/:\d+$/, '')),
   );
 }
 

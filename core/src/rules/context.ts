@@ -2,7 +2,7 @@ import { once } from '../base/collections/remembered';
 import { type Groups, rememberedGroups } from '../base/collections/remembered-groups';
 import type { Edit } from '../base/findings/finding';
 import type { Cluster, Instance } from '../input/cluster/cluster';
-import { type Standing, standingOf } from '../input/cluster/location';
+import { type InstanceLocation, locateInstance } from '../input/cluster/location';
 import type { Plan } from '../input/formats/plan/plan';
 import type { EffectiveTopology } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
@@ -25,7 +25,7 @@ export interface RuleContext {
   /** Returns the stores in the form that placement rules are matched against. */
   readonly ruleStores: () => readonly RuleStore[];
   /** Returns the location of an instance. PD and TiDB take that of the stores on their machine. */
-  readonly standing: (instance: Instance) => Standing;
+  readonly standing: (instance: Instance) => InstanceLocation;
   /** Returns the topology with TiUP's defaults filled in. On Kubernetes it has no instances. */
   readonly topology: () => EffectiveTopology;
   /** All clusters of this run, for rules across clusters. */
@@ -58,7 +58,7 @@ export function ruleContext(
     locations,
     located: (role) => (role === 'tikv' ? locations.stores : tiflash()),
     ruleStores: once(() => ruleStoresOf(cluster)),
-    standing: (instance) => standingOf(instance, cluster.replication.locationLabels.value, byHost),
+    standing: (instance) => locateInstance(instance, cluster.replication.locationLabels.value, byHost),
     topology: once(() => topologyOf(cluster)),
     clusters,
     plan,

@@ -20,7 +20,7 @@ import {
 import { isExhaustive } from '../../../tools/mocha/runs';
 import type { ApiServer } from './api-server';
 
-type Check = readonly [name: string, run: () => Promise<void>];
+type NamedCheck = readonly [name: string, run: () => Promise<void>];
 
 const shells = ['bash', 'dash'];
 
@@ -82,7 +82,7 @@ function objectsIn(json: string): Set<Json> {
   return new Set(all.flat());
 }
 
-export function checks(server: ApiServer): Check[] {
+export function checks(server: ApiServer): NamedCheck[] {
   let count = 0;
   const deploy = async (input: string) => {
     const NAMESPACE = `test-${count++}`;
@@ -182,16 +182,16 @@ export function checks(server: ApiServer): Check[] {
   };
 
   return [
-    ...Object.entries({ v1, v2 }).flatMap(([generation, { base, planned }]): Check[] => {
+    ...Object.entries({ v1, v2 }).flatMap(([generation, { base, planned }]): NamedCheck[] => {
       const old = manifests(base, []);
       const all = manifests(
         base,
         Object.values(planned).filter((edit) => edit !== planned['no TiFlash']),
       );
       return [
-        ...Object.entries(planned).flatMap(([name, edit]): Check[] => {
+        ...Object.entries(planned).flatMap(([name, edit]): NamedCheck[] => {
           const edited = manifests(base, [edit]);
-          const back: Check = [`${generation}: ${name}, taken away`, () => tryPlan(edited, old)];
+          const back: NamedCheck = [`${generation}: ${name}, taken away`, () => tryPlan(edited, old)];
           return [
             [`${generation}: ${name}`, () => tryPlan(old, edited)],
             ...(reversed.includes(name) ? [back] : []),
@@ -205,6 +205,6 @@ export function checks(server: ApiServer): Check[] {
     ['new: one machine', () => tryNew('1', '1', 'nothing')],
     ['new: three machines', () => tryNew('3', '1', 'machine')],
     ['new: three zones', () => tryNew('9', 'a,b,c', 'zone')],
-    ...Object.entries(wishes).map(([name, text]): Check => [`design: ${name}`, () => tryDesigns(text)]),
+    ...Object.entries(wishes).map(([name, text]): NamedCheck => [`design: ${name}`, () => tryDesigns(text)]),
   ];
 }

@@ -18,7 +18,7 @@ export function nearest(name: string, candidates: Iterable<string>): string | un
 }
 
 /** Returns whether two names differ by at most one edit, ignoring case and `-` versus `_`. */
-export function surely(name: string, candidate: string): boolean {
+export function isNearMatch(name: string, candidate: string): boolean {
   if (Math.abs(name.length - candidate.length) > 1) return false;
   return editDistance(plain(name), plain(candidate)) <= 1;
 }

@@ -11,7 +11,7 @@ import { newFinding } from './finding';
  */
 export function syntaxFindings(file: ParsedFile, deployed = true): readonly Finding[] {
   const found = file.problems.map(syntaxFinding);
-  return deployed ? found : found.map(asOfOthers);
+  return deployed ? found : found.map(downgradeLimit);
 }
 
 /** Returns the finding for a file that is not in UTF-8. It points at the first non-ASCII character. */
@@ -22,7 +22,7 @@ export function encodingFinding({ path, text }: ParsedFile, encoding: string): F
 }
 
 /** Downgrades an exceeded parser limit to a warning. The file may be valid, and no verdict depends on it. */
-function asOfOthers(finding: Finding): Finding {
+function downgradeLimit(finding: Finding): Finding {
   const isLimit = finding.code === 'yaml/too-large' || finding.code === 'yaml/too-deep';
   return isLimit ? { ...finding, severity: 'warning' } : finding;
 }

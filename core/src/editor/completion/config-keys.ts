@@ -6,7 +6,7 @@ import { translate } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type ConfigHelp, configCandidates } from '../../input/config/help';
-import { judgedBy } from '../../input/config/maps';
+import { configContextOf } from '../../input/config/maps';
 import { type ConfigComponent, configKey } from '../../input/schemas/config/catalogue';
 import { usualKeys } from '../../input/schemas/config/usual-keys';
 import { type CursorContext, otherInstances } from '../context/context';
@@ -16,7 +16,7 @@ import { choice, type Offer } from './offer';
 
 /** Returns the version that decides which keys a component has. TiProxy has its own, which files rarely state. */
 export function versionFor(cluster: Cluster | undefined, component: ConfigComponent): string {
-  return cluster === undefined ? newestLts : judgedBy(cluster, component).version;
+  return cluster === undefined ? newestLts : configContextOf(cluster, component).version;
 }
 
 /** Returns the configuration key that holds the labels of a component. */

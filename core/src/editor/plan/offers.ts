@@ -8,7 +8,7 @@ import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import {
   type Completion,
@@ -117,7 +117,7 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
 function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] {
   const [level] = cluster?.replication.locationLabels.value ?? [];
   if (cluster === undefined || level === undefined || isMachineLevel(level)) return [];
-  const where = standings(cluster);
+  const where = instanceLocations(cluster);
   const unknown = cluster.instances.filter(
     (instance) => instance.host !== undefined && where.get(instance)?.value(level) === undefined,
   );

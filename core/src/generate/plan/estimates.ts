@@ -7,7 +7,7 @@ import { unpricedMachines } from '../../answers/size/machines';
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
@@ -202,7 +202,7 @@ function latencyRows({ demand: { subject } }: Description): Row[] {
   const { plan, cluster } = subject;
   const level = widestLevel(subject);
   if (plan?.objectives.p99 === undefined || level === undefined) return [];
-  const zones = new Set([...standings(cluster).values()].flatMap((one) => one.value('zone') ?? []));
+  const zones = new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? []));
   const { mid } = usualRoundTripMs[level];
   return [
     {

@@ -7,7 +7,7 @@ import { advisedShapes, sizedRoles } from '../../base/facts/hardware';
 import { filled, message, tr, verbatim } from '../../base/messages/message';
 import { mapAt, entries as pairsOf } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import { quantityText } from '../../input/formats/plan/edit';
 import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
@@ -116,7 +116,7 @@ function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>;
   );
   if (cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write'))
     prices.set('prices.s3', awsPlanPrices.s3);
-  if (new Set([...standings(cluster).values()].flatMap((one) => one.value('zone') ?? [])).size > 1)
+  if (new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? [])).size > 1)
     prices.set('prices.traffic', awsPlanPrices.traffic);
   return { prices, instances: [...names].join(', ') };
 }

@@ -5,7 +5,7 @@ import { filled, message, type Template, tr, verbatim } from '../../base/message
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 import { takesSites } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
@@ -60,7 +60,9 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
 }
 
 function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWidest: boolean): PlanQuestion[] {
-  const zones = [...new Set([...standings(cluster).values()].flatMap((one) => one.value(level) ?? []))];
+  const zones = [
+    ...new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value(level) ?? [])),
+  ];
   const hosts = [...hostsWithout(cluster, level)];
   if (zones.length < 2 || hosts.length === 0) return [];
   const entry = (host: string, zone: string): PlanEntry => ({
@@ -114,7 +116,7 @@ const servingRoles: readonly string[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
  */
 function hostsWithout(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
   return new Map(
-    [...standings(cluster)].flatMap(([instance, standing]) => {
+    [...instanceLocations(cluster)].flatMap(([instance, standing]) => {
       const host = instance.host?.value;
       if (host === undefined || statedValue(instance, standing, level) !== undefined) return [];
       const guess = locationsBySubnet(cluster).get(host)?.get(level);

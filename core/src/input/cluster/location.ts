@@ -18,7 +18,7 @@ export function labelValue(instance: Instance, key: string): string {
 }
 
 /** The location of an instance. A value is undefined if no label states it. */
-export interface Standing {
+export interface InstanceLocation {
   /** The machine's address. On Kubernetes it is the Pod's name, because a manifest names no machine. */
   readonly machine: string;
   readonly location: readonly (string | undefined)[];
@@ -30,11 +30,11 @@ export interface Standing {
  * Returns the location of an instance, from its own labels or else from a store on the same machine. A PD or TiDB
  * that shares no machine with a labelled store has no known zone.
  */
-export function standingOf(
+export function locateInstance(
   instance: Instance,
   levels: readonly string[],
   onMachine: Pick<ReadonlyMap<string, readonly Instance[]>, 'get'>,
-): Standing {
+): InstanceLocation {
   const machine = instance.host?.value ?? instance.id;
   const neighbours = onMachine.get(machine) ?? [];
   const value = (key: string) => {
@@ -47,15 +47,15 @@ export function standingOf(
 }
 
 /** Returns the location of every instance of a cluster. */
-export const standings = remembered(
-  ({ instances, replication }: Cluster): ReadonlyMap<Instance, Standing> => {
+export const instanceLocations = remembered(
+  ({ instances, replication }: Cluster): ReadonlyMap<Instance, InstanceLocation> => {
     const levels = replication.locationLabels.value;
     const byHost = new Map<string, Instance[]>();
     for (const instance of instances.filter(isStore)) {
       if (instance.host === undefined) continue;
       append(byHost, instance.host.value, instance);
     }
-    return new Map(instances.map((instance) => [instance, standingOf(instance, levels, byHost)]));
+    return new Map(instances.map((instance) => [instance, locateInstance(instance, levels, byHost)]));
   },
 );
 
@@ -65,14 +65,14 @@ export const standings = remembered(
  */
 export function domainPath(
   levels: readonly string[],
-  standing: Standing | undefined,
+  located: InstanceLocation | undefined,
   level: number,
 ): string | undefined {
-  if (standing?.location[level] === undefined) return undefined;
+  if (located?.location[level] === undefined) return undefined;
   return levels
     .slice(0, level + 1)
     .flatMap((key, index) => {
-      const value = standing.location[index];
+      const value = located.location[index];
       return value === undefined ? [] : [`${key}=${value}`];
     })
     .join('/');

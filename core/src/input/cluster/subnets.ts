@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Cluster, type Instance, isTiKV } from './cluster';
 import { isMachineLevel } from './level-names';
-import { type Standing, standings } from './location';
+import { type InstanceLocation, instanceLocations } from './location';
 
 /** Values of location labels by their keys, coarse to fine. */
 export type Location = ReadonlyMap<string, string>;
@@ -17,11 +17,11 @@ export function subnetOf({ host }: Instance): string | undefined {
 /** Returns the value of a location label: the instance's own, that of a store on its machine, or the plan's. */
 export function statedValue(
   instance: Instance,
-  standing: Standing | undefined,
+  located: InstanceLocation | undefined,
   level: string,
 ): string | undefined {
   const isLevel = ({ key }: { key: string }) => key.toLowerCase() === level.toLowerCase();
-  return standing?.value(level) ?? instance.plannedDomains?.find(isLevel)?.value;
+  return located?.value(level) ?? instance.plannedDomains?.find(isLevel)?.value;
 }
 
 /**
@@ -32,14 +32,14 @@ export function sharedLocation(
   stores: readonly Instance[],
   storeCount: number,
   levels: readonly string[],
-  standingOf: (store: Instance) => Standing | undefined,
+  locationOf: (store: Instance) => InstanceLocation | undefined,
 ): Location {
   const shared = new Map<string, string>();
   const [first] = stores;
   if (first === undefined || stores.length === storeCount) return shared;
   for (const level of levels.filter((name) => !isMachineLevel(name))) {
-    const value = standingOf(first)?.value(level);
-    if (value === undefined || !stores.every((store) => isSame(standingOf(store)?.value(level), value)))
+    const value = locationOf(first)?.value(level);
+    if (value === undefined || !stores.every((store) => isSame(locationOf(store)?.value(level), value)))
       break;
     shared.set(level, value);
   }
@@ -52,7 +52,7 @@ function isSame(one: string | undefined, other: string): boolean {
 
 /** Returns the missing labels that each machine's subnet suggests, by address. Skips a machine with a conflicting label. */
 export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<string, Location> => {
-  const where = standings(cluster);
+  const where = instanceLocations(cluster);
   const levels = cluster.replication.locationLabels.value;
   const storeCount = cluster.instances.filter(isTiKV).length;
   const guesses = new Map<string, Location>();

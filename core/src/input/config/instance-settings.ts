@@ -6,7 +6,7 @@ import type { Cluster, Instance } from '../cluster/cluster';
 import { findPath } from '../formats/keys';
 import { type ConfigComponent, configKey } from '../schemas/config/catalogue';
 import { sharedConfig } from './component-maps';
-import { judgedBy } from './maps';
+import { configContextOf } from './maps';
 
 /** The lookups for one instance. Each returns undefined if the default depends on the machine or the value is unreadable. */
 export interface InstanceSettings {
@@ -24,7 +24,7 @@ export function instanceSettings(
   cluster: Cluster,
   component: ConfigComponent,
 ): (instance: Instance | undefined) => InstanceSettings {
-  const { version } = judgedBy(cluster, component);
+  const { version } = configContextOf(cluster, component);
   const shared = sharedConfig(cluster, component);
   const fallback = (path: string) => configKey(component, path)?.fallback(version) ?? undefined;
   return (instance) => {

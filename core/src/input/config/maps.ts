@@ -22,7 +22,9 @@ export interface ConfigMap {
 
 /** Returns the file's own configuration maps without duplicates: the shared maps, and then those of single instances. */
 export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] => {
-  const judges = new Map(configComponents.map((component) => [component, judgedBy(cluster, component)]));
+  const judges = new Map(
+    configComponents.map((component) => [component, configContextOf(cluster, component)]),
+  );
   const judged = (component: ConfigComponent | undefined, node: YamlNode | undefined): ConfigMap[] => {
     const [map, judge] = [asMap(node), component && judges.get(component)];
     return component === undefined || map === undefined || judge === undefined
@@ -66,7 +68,7 @@ const byMap = new WeakMap<MapNode, readonly ConfigMap[]>();
  * Returns the cached `ConfigMap` if nothing changed, so that caches keyed by it stay valid. Two are cached for each
  * map, because a rule may run for a second version.
  */
-function kept(component: ConfigComponent, map: MapNode, judge: Judge): ConfigMap {
+function kept(component: ConfigComponent, map: MapNode, judge: ConfigContext): ConfigMap {
   const before = byMap.get(map) ?? [];
   const same = before.find((one) => one.component === component && isSame(one, judge));
   if (same !== undefined) return same;
@@ -75,7 +77,7 @@ function kept(component: ConfigComponent, map: MapNode, judge: Judge): ConfigMap
   return config;
 }
 
-function isSame(a: Judge, b: Judge): boolean {
+function isSame(a: ConfigContext, b: ConfigContext): boolean {
   return (
     a.version === b.version &&
     a.guessed === b.guessed &&
@@ -84,10 +86,10 @@ function isSame(a: Judge, b: Judge): boolean {
   );
 }
 
-type Judge = Omit<ConfigMap, 'component' | 'map'>;
+type ConfigContext = Omit<ConfigMap, 'component' | 'map'>;
 
 /** Returns the version and the deployer against which a component's settings are checked. */
-export function judgedBy(cluster: Cluster, component: ConfigComponent): Judge {
+export function configContextOf(cluster: Cluster, component: ConfigComponent): ConfigContext {
   const own = ownVersion(cluster, component);
   // TiProxy has its own version numbers.
   const version = own ?? (component === 'tiproxy' ? '' : cluster.version.value);

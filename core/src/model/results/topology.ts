@@ -5,7 +5,12 @@ import type { LineIndex, Position } from '../../base/text/tree/lines';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { domainPath, processDomain, type Standing, standings } from '../../input/cluster/location';
+import {
+  domainPath,
+  type InstanceLocation,
+  instanceLocations,
+  processDomain,
+} from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 
 export type TopologyKind =
@@ -66,7 +71,7 @@ interface Building {
 export function topologyOf(cluster: Cluster, linesOf: ReadonlyMap<string, LineIndex>): TopologyNode {
   const root = building('cluster', '', cluster.name);
   const levels = cluster.replication.locationLabels.value;
-  const where = standings(cluster);
+  const where = instanceLocations(cluster);
   for (const instance of cluster.instances) {
     if (!drawn.includes(instance.role)) continue;
     const [stated, guess] = [where.get(instance), locationsBySubnet(cluster).get(instance.host?.value ?? '')];
@@ -98,7 +103,7 @@ function domainsOf({ role, id, name, host }: Instance): string[] {
 function homeOf(
   root: Building,
   instance: Instance,
-  standing: Standing | undefined,
+  standing: InstanceLocation | undefined,
   levels: readonly string[],
 ): Building {
   const location = standing?.location ?? [];

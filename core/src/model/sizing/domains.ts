@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import type { Plan } from '../../input/formats/plan/plan';
 
 export interface Domain {
@@ -26,7 +26,7 @@ export function domainsOf(cluster: Cluster, level?: string): Domains {
   const levels = cluster.replication.locationLabels.value;
   const wanted = level ?? levels.find((name) => !isMachineLevel(name));
   const index = levels.findIndex((name) => name.toLowerCase() === wanted?.toLowerCase());
-  const where = standings(cluster);
+  const where = instanceLocations(cluster);
 
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const domainValue = (store: Instance) => where.get(store)?.location[index];

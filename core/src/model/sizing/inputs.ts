@@ -9,7 +9,7 @@ import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { isWithinZone, rankOf } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import { assumed, sources } from './assumptions';
 import { backupInputs } from './backups/inputs';
 import { isLoaded } from './companions';
@@ -159,7 +159,7 @@ const hoursPerMs = 1 / 3_600_000;
 function countOf(cluster: Subject['cluster'], level: string): number {
   const { instances, replication } = cluster;
   if (level === 'disk') return instances.filter(({ role }) => role === 'tikv' || role === 'tiflash').length;
-  const where = [...standings(cluster).values()];
+  const where = [...instanceLocations(cluster).values()];
   if (level === 'host') return new Set(where.map(({ machine }) => machine)).size;
   const label = replication.locationLabels.value.find((name) => rankOf(name) === rankOf(level));
   if (label === undefined) return 0;

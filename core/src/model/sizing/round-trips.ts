@@ -2,7 +2,7 @@
 
 import type { GivenValue } from '../../engines/formula/sheet';
 import { rankOf } from '../../input/cluster/level-names';
-import { standings } from '../../input/cluster/location';
+import { instanceLocations } from '../../input/cluster/location';
 import { usualRoundTripMs } from '../facts/round-trips';
 import { sources } from './assumptions';
 import { value } from './given';
@@ -30,7 +30,7 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
 
 /** Returns the widest level on which the stores are in more than one place. */
 export function widestLevel({ cluster }: Subject): Level | undefined {
-  const where = standings(cluster);
+  const where = instanceLocations(cluster);
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const isSpread = (index: number) =>
     new Set(stores.flatMap((store) => where.get(store)?.location[index] ?? [])).size > 1;

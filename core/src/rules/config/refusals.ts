@@ -6,9 +6,9 @@ import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { asMap, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Resources } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
-import { type ConfigMap, judgedBy } from '../../input/config/maps';
+import { type ConfigMap, configContextOf } from '../../input/config/maps';
 import { isBeforeCatalogue } from '../../input/config/setting';
-import type { InForce, Machine } from '../../input/config/validation/in-force';
+import type { EffectiveConfig, Machine } from '../../input/config/validation/in-force';
 import { pdChecks } from '../../input/config/validation/pd';
 import { tikvChecks } from '../../input/config/validation/tikv/checks';
 import { tlsKeys } from '../../input/config/validation/tikv/security';
@@ -118,7 +118,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
     return lines?.text === '' ? undefined : lines;
   };
   const shared = linesIn(sharedConfig(cluster, component));
-  const judge = judgedBy(cluster, component);
+  const judge = configContextOf(cluster, component);
   if (isBeforeCatalogue({ component, ...judge })) return [];
   // A fragment or a TiDB Operator 2 group does not show whether the cluster has TLS.
   const mayHaveTls = cluster.fragment || cluster.kind === 'operator-v2' || hasTls(cluster);
@@ -185,7 +185,7 @@ function isSameMachine(a: Member, b: Member): boolean {
 }
 
 /** Returns the effective settings. Later entries win. Empty values and keys that the version lacks are skipped. */
-function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEntry[]): InForce {
+function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEntry[]): EffectiveConfig {
   const set = new Map<string, ConfigEntry>();
   for (const entry of entries) {
     const { key, value } = entry;
@@ -197,7 +197,7 @@ function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEn
 }
 
 interface Judged {
-  readonly values: InForce;
+  readonly values: EffectiveConfig;
   readonly member: Member;
   readonly mapOf: (entry: ConfigEntry) => ConfigMap;
 }

@@ -1,6 +1,6 @@
 import { cached } from '../../base/collections/maps';
 import { oldestKnown } from '../../base/facts/versions';
-import { nearest, surely } from '../../base/findings/nearest';
+import { isNearMatch, nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
@@ -87,7 +87,7 @@ function inSection(key: string, candidates: readonly string[]): string | undefin
 /** Reports a key only if it is one letter away from a known key. Versions before the catalogue may have had other keys. */
 function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undefined): Violation | undefined {
   const { key, pair } = entry;
-  if (meant === undefined || !surely(key, meant)) return undefined;
+  if (meant === undefined || !isNearMatch(key, meant)) return undefined;
   const isThere = configEntries(config.map).some((each) => each.key === meant);
   const edits = isThere ? [] : renameEdits(entry, meant, config);
   return {
@@ -123,7 +123,8 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const question = capacityDirs === undefined ? messages.meant : messages.meantCapacity;
   const more = other !== undefined ? messages.elsewhere : meant !== undefined ? question : '';
   const isThere = configEntries(config.map).some((each) => each.key === meant);
-  const make = sectioned !== undefined || (meant !== undefined && surely(key, meant)) ? safeFix : choiceFix;
+  const make =
+    sectioned !== undefined || (meant !== undefined && isNearMatch(key, meant)) ? safeFix : choiceFix;
   const renameFixes = (): readonly Fix[] => {
     if (meant === undefined || other !== undefined || isThere) return [];
     if (capacityDirs !== undefined) return capacityFixes(entry, meant, capacityDirs, config);

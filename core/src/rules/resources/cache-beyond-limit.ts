@@ -1,6 +1,6 @@
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import { judgedBy } from '../../input/config/maps';
+import { configContextOf } from '../../input/config/maps';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { cachesInLimits } from './memory/caches-in-limits';
@@ -12,7 +12,7 @@ export const cacheBeyondLimit: Rule = {
   onFragments: true,
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const refuses = atLeast(judgedBy(cluster, 'tikv').version, 'v7.3.0');
+    const refuses = atLeast(configContextOf(cluster, 'tikv').version, 'v7.3.0');
     for (const { share, violation } of cachesInLimits(cluster, context)) {
       const template = share < 1 ? messages.much : share > 1 && refuses ? messages.all : messages.killed;
       yield { ...violation, template };

@@ -1,13 +1,15 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
-import { isBlank } from '../../base/text/yaml/blanks';
+import { isAddressPlaceholder } from '../../base/text/yaml/blanks';
 import type { Instance } from '../../input/cluster/cluster';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
 function blankOf({ host }: Instance) {
-  return host?.at !== undefined && isBlank(host.value) ? { value: host.value, at: host.at } : undefined;
+  return host?.at !== undefined && isAddressPlaceholder(host.value)
+    ? { value: host.value, at: host.at }
+    : undefined;
 }
 
 const eachBlank = rememberedEach<Instance, ReturnType<typeof blankOf>>();

@@ -5,8 +5,8 @@ import { measureData } from '#core/input/import/prometheus/data';
 import { readShare } from '#core/input/import/prometheus/load';
 import { measureMachines } from '#core/input/import/prometheus/machines';
 import {
-  type Asking,
   type Query,
+  type QuerySteps,
   readReply,
   type Sample,
   type Series,
@@ -14,7 +14,7 @@ import {
 import { daySeconds, Survey } from '#core/input/import/prometheus/survey';
 
 function surveyWith(
-  work: (survey: Survey) => Asking<unknown>,
+  work: (survey: Survey) => QuerySteps<unknown>,
   answer: (query: Query) => Series[],
   days = 30,
 ) {

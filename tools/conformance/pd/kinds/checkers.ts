@@ -16,14 +16,14 @@ import { loadRegion, loadView } from '../load';
 import { operatorJson } from '../operator-json';
 import { compareFit } from './fits';
 
-type Check = (
+type CheckerFunction = (
   view: ClusterView,
   region: Region,
   choose: Choose,
   testCase: PdCase,
 ) => CheckResult | readonly Operator[];
 
-function judged(check: Check): Judge {
+function judged(check: CheckerFunction): Judge {
   return (testCase) => {
     const { region, expect, expectAnyOf } = testCase;
     if (region === undefined) return different('region', 'one', null);

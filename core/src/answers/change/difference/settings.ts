@@ -5,7 +5,7 @@ import type { Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asSequence } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
-import { type ConfigMap, componentOfRole, judgedBy } from '../../../input/config/maps';
+import { type ConfigMap, componentOfRole, configContextOf } from '../../../input/config/maps';
 import { valueText } from '../../../input/config/same';
 import { amountOfText } from '../../../input/config/value';
 import { type ConfigEntry, configEntries, findPath } from '../../../input/formats/keys';
@@ -83,7 +83,7 @@ function changesIn(
       known?.persisted === true ? findPath(before.running?.state.config, key)?.value : undefined;
     const wanted = is.get(key);
     const texts = { before: textOf(running ?? was.get(key)?.value), after: textOf(wanted?.value) };
-    const config = component && { component, map: entry.map, ...judgedBy(after, component) };
+    const config = component && { component, map: entry.map, ...configContextOf(after, component) };
     // A value that differs only in the dump is drift, not a requested change.
     if (isSame({ ...texts, before: textOf(was.get(key)?.value) }, known, config)) return [];
     return [
@@ -92,7 +92,7 @@ function changesIn(
         section,
         key,
         known,
-        way: component && classOfChange(component, key, texts, judgedBy(before, component).version),
+        way: component && classOfChange(component, key, texts, configContextOf(before, component).version),
         ...texts,
         isInForce: isSame(texts, known, config),
         written: wanted && quotedInFlow(wanted.value),

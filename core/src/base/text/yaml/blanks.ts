@@ -7,6 +7,6 @@ const blanks: readonly RegExp[] = [
 ];
 
 /** Returns whether an address is a placeholder, such as `<ip>`, `10.0.1.x` or `TIKV_1_IP`. */
-export function isBlank(address: string): boolean {
+export function isAddressPlaceholder(address: string): boolean {
   return blanks.some((form) => form.test(address));
 }

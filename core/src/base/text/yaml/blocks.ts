@@ -73,11 +73,11 @@ export function readDocument(
     const parts = cuts.slice(index, next).map((cut) => read(cut.kind, cut.from, cut.to));
     const start = cuts[index]?.from ?? from;
     const end = cuts[next - 1]?.to ?? to;
-    sections.push(parts.every(fitsItsPlace) ? parts : [read('section', start, end)]);
+    sections.push(parts.every(hasExpectedShape) ? parts : [read('section', start, end)]);
     index = next;
   }
   const blocks = concat(sections);
-  const apart = blocks.every((part) => fitsItsPlace(part) && !part.content.linked);
+  const apart = blocks.every((part) => hasExpectedShape(part) && !part.content.linked);
   return apart ? blocks : [read('document', from, to)];
 }
 
@@ -107,7 +107,7 @@ function sectionEnd(cuts: readonly Cut[], index: number): number {
 }
 
 /** Returns whether a block has the shape of its kind or reports a problem, so that the blocks can be joined. */
-function fitsItsPlace({ kind, content }: ReadBlock): boolean {
+function hasExpectedShape({ kind, content }: ReadBlock): boolean {
   const { root, problems } = content;
   switch (kind) {
     case 'document':

@@ -3,10 +3,10 @@ import { absolute } from '../tree/place';
 import { lineEnd } from './lexical';
 
 /** Matches `# regionwise: name=value …`, and `# regionwise-disable-…` followed by codes. */
-const spoken = /(?<=^|[ \t])#[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
+const directivePattern = /(?<=^|[ \t])#[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
 
 /** Matches a directive in SQL, in which a comment may also begin with two dashes. */
-const spokenInSql =
+const sqlDirectivePattern =
   /(?<=^|[ \t])(?:#|--[ \t])[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
 
 const assignment = /([a-z][\w-]*)=("[^"]*"|\S+)/g;
@@ -18,7 +18,7 @@ const assignment = /([a-z][\w-]*)=("[^"]*"|\S+)/g;
 export function findDirectives(whole: Block, documents: readonly YamlDocument[]): readonly Directive[] {
   const { path, text } = whole;
   const found: Directive[] = [];
-  for (const { match, at } of matchesIn(text, isSql(path) ? spokenInSql : spoken)) {
+  for (const { match, at } of matchesIn(text, isSql(path) ? sqlDirectivePattern : directivePattern)) {
     const [all, , disable, rest = ''] = match;
     if (documents.some(({ root }) => root !== undefined && insideScalar(root, at))) continue;
     const behind = at + all.length;

@@ -41,7 +41,7 @@ export function validateRule(draft: RuleDraft, context: RuleContext): RuleResult
   return error === undefined ? { ok: true, value: check.rule() } : { ok: false, error };
 }
 
-type Check = () => RuleError | undefined;
+type RuleValidator = () => RuleError | undefined;
 
 class RuleChecks {
   private readonly groupId: string;
@@ -58,7 +58,7 @@ class RuleChecks {
   }
 
   first(): RuleError | undefined {
-    const checks: readonly Check[] = [
+    const checks: readonly RuleValidator[] = [
       () => this.hex('start_key', this.startKey),
       () => this.hex('end_key', this.endKey),
       () => this.range(),

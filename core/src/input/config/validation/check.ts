@@ -1,10 +1,10 @@
 /** One check that a server makes on its configuration at start-up. This file also builds the usual kinds of check. */
 import type { Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
-import type { InForce } from './in-force';
+import type { EffectiveConfig } from './in-force';
 import { type Amount, setting, type Term, unitOf } from './terms';
 
-export interface Check {
+export interface ConfigCheck {
   /** All keys that the check reads. A trailing dot means a whole section. The check runs only if a file sets one of them. */
   readonly keys: readonly string[];
   /** The releases that introduced the check, in the form that `broughtBy` takes. Undefined if all releases have it. */
@@ -13,7 +13,7 @@ export interface Check {
   readonly until?: readonly string[];
   /** The code of the rule that reports a failure. The default is `config/contradiction`. */
   readonly code?: string;
-  readonly judge: (values: InForce) => ConfigRefusal | undefined;
+  readonly judge: (values: EffectiveConfig) => ConfigRefusal | undefined;
 }
 
 /** The reason why a server rejects a configuration. It has no positions, so equal configurations can share it. */
@@ -61,7 +61,7 @@ function isBroken(a: number, order: Order, b: number): boolean {
  * Returns a check such as `must('a', '<=', 'b')`: the server refuses to start unless it holds. A string means
  * `setting(key)`.
  */
-export function must(left: string | Term, order: Order, right: string | Term): Check {
+export function must(left: string | Term, order: Order, right: string | Term): ConfigCheck {
   const [one, other] = [termOf(left), termOf(right)];
   return {
     keys: [...one.keys, ...other.keys],
@@ -90,7 +90,7 @@ function termOf(term: string | Term): Term {
  * Returns the change to the nearest value that satisfies the order. For a strict order, only an integer has such a
  * value.
  */
-function nearest(values: InForce, { key, value }: Amount, order: Order, limit: number): Change[] {
+function nearest(values: EffectiveConfig, { key, value }: Amount, order: Order, limit: number): Change[] {
   if (key === undefined) return [];
   const unit = unitOf(values, key);
   const { step } = orders[order];
@@ -124,13 +124,13 @@ export function written(amount: number, unit: keyof typeof units): string {
 }
 
 /** A condition on the settings, with the keys that it reads. */
-export interface Condition {
+export interface ConfigCondition {
   readonly keys: readonly string[];
-  readonly holds: (values: InForce) => boolean;
+  readonly holds: (values: EffectiveConfig) => boolean;
 }
 
 /** Returns checks that the server makes only if a condition holds. */
-export function when({ keys, holds }: Condition, ...checks: readonly Check[]): Check[] {
+export function when({ keys, holds }: ConfigCondition, ...checks: readonly ConfigCheck[]): ConfigCheck[] {
   return checks.map((check) => ({
     ...check,
     keys: [...check.keys, ...keys],
@@ -139,7 +139,11 @@ export function when({ keys, holds }: Condition, ...checks: readonly Check[]): C
 }
 
 /** Returns a check that fails if all conditions hold. */
-export function never(conditions: readonly Condition[], template: Template, ...changes: Change[]): Check {
+export function never(
+  conditions: readonly ConfigCondition[],
+  template: Template,
+  ...changes: Change[]
+): ConfigCheck {
   return {
     keys: conditions.flatMap(({ keys }) => keys),
     judge: (values) => (conditions.every(({ holds }) => holds(values)) ? { template, changes } : undefined),
@@ -147,7 +151,7 @@ export function never(conditions: readonly Condition[], template: Template, ...c
 }
 
 /** Returns a check with a further sentence appended to its message. */
-export function explained(check: Check, reason: Template): Check {
+export function explained(check: ConfigCheck, reason: Template): ConfigCheck {
   return {
     ...check,
     judge: (values) => {

@@ -15,7 +15,7 @@ export interface Machine {
   readonly leastMemoryBytes: number;
 }
 
-export interface InForce {
+export interface EffectiveConfig {
   /** One of the process's configuration maps. It names the program, the version and the deployer. */
   readonly config: ConfigMap;
   readonly machine: Machine;
@@ -27,7 +27,7 @@ export interface InForce {
  * Returns a setting in bytes, in milliseconds or as a plain number: the file's value, or else the default. Returns
  * NaN for a placeholder, a computed default, and a value that another rule reports as unreadable or out of bounds.
  */
-export function numberOf({ config, set }: InForce, path: string): number {
+export function numberOf({ config, set }: EffectiveConfig, path: string): number {
   const key = configKey(config.component, path);
   if (key === undefined) return Number.NaN;
   const entry = set.get(path);
@@ -39,7 +39,7 @@ export function numberOf({ config, set }: InForce, path: string): number {
 }
 
 /** Returns the default of a key in this version, or NaN if the default is not a constant. */
-export function defaultOf({ config }: InForce, path: string): number {
+export function defaultOf({ config }: EffectiveConfig, path: string): number {
   const key = configKey(config.component, path);
   return (key === undefined ? undefined : defaultAmount(key, config)) ?? Number.NaN;
 }
@@ -51,7 +51,7 @@ function defaultAmount(key: ConfigKey, config: ConfigMap): number | undefined {
 }
 
 /** Returns a setting as text: the file's value, or else the default. Returns undefined if the value is unreadable. */
-export function wordOf({ config, set }: InForce, path: string): string | undefined {
+export function wordOf({ config, set }: EffectiveConfig, path: string): string | undefined {
   const key = configKey(config.component, path);
   const entry = set.get(path);
   if (entry === undefined) return key?.fallback(config.version)?.toString();
@@ -62,13 +62,13 @@ export function wordOf({ config, set }: InForce, path: string): string | undefin
 }
 
 /** Returns a boolean setting, or undefined if it is unreadable or has no default. */
-export function flagOf(values: InForce, path: string): boolean | undefined {
+export function flagOf(values: EffectiveConfig, path: string): boolean | undefined {
   const word = wordOf(values, path);
   return word === 'true' ? true : word === 'false' ? false : undefined;
 }
 
 /** Returns those of `keys` that the files set, in the same order. A key that ends with a dot means its whole section. */
-export function statedKeys({ set }: InForce, keys: readonly string[]): string[] {
+export function statedKeys({ set }: EffectiveConfig, keys: readonly string[]): string[] {
   return keys.flatMap((key) => {
     if (key.endsWith('.')) return [...set.keys()].filter((stated) => stated.startsWith(key));
     return set.has(key) ? [key] : [];

@@ -8,8 +8,8 @@ import { asScalar, asSequence } from '../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../base/units/duration';
 import { pdLogLevels } from '../pd-words';
 import { resolved } from '../value';
-import { type Check, must, refuses } from './check';
-import { flagOf, type InForce, numberOf, wordOf } from './in-force';
+import { type ConfigCheck, must, refuses } from './check';
+import { type EffectiveConfig, flagOf, numberOf, wordOf } from './in-force';
 import { constant, derived, setting, type Term } from './terms';
 
 /** The code of the rule for a single value that PD rejects. */
@@ -18,19 +18,19 @@ export const refusedValueCode = 'pd/refused-value';
 /** Returns a check that fails if `isRefused` holds. The finding is placed on the first key. */
 function refusedIf(
   keys: readonly string[],
-  isRefused: (values: InForce) => boolean,
+  isRefused: (values: EffectiveConfig) => boolean,
   template: Template,
-): Check {
+): ConfigCheck {
   return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
 }
 
-function alone(check: Check): Check {
+function alone(check: ConfigCheck): ConfigCheck {
   return { ...check, code: refusedValueCode };
 }
 
 /** Returns a check on the text of one key. An unreadable value is left to other rules. */
-function refusedText(key: string, isRefused: (text: string) => boolean, template: Template): Check {
-  const holds = (values: InForce) => {
+function refusedText(key: string, isRefused: (text: string) => boolean, template: Template): ConfigCheck {
+  const holds = (values: EffectiveConfig) => {
     const text = wordOf(values, key);
     return text !== undefined && isRefused(text);
   };
@@ -38,7 +38,7 @@ function refusedText(key: string, isRefused: (text: string) => boolean, template
 }
 
 /** Returns a check that rejects 0. PD keeps a 0 for this key, although it uses the default for most other keys. */
-function notZero(key: string): Check {
+function notZero(key: string): ConfigCheck {
   const template = refuses(tr('{key} must not be 0', { key }));
   return alone(refusedIf([key], (values) => numberOf(values, key) === 0, template));
 }
@@ -52,11 +52,12 @@ function duration(key: string): Term {
   };
 }
 
-const isStated = (values: InForce, key: string) => values.set.has(key) && Boolean(wordOf(values, key));
+const isStated = (values: EffectiveConfig, key: string) =>
+  values.set.has(key) && Boolean(wordOf(values, key));
 
 const redaction = 'security.redact-info-log';
 
-const quotedSwitch: readonly Check[] = [true, false].map((value) =>
+const quotedSwitch: readonly ConfigCheck[] = [true, false].map((value) =>
   alone(
     refusedIf(
       [redaction],
@@ -69,13 +70,13 @@ const quotedSwitch: readonly Check[] = [true, false].map((value) =>
   ),
 );
 
-const decoding: readonly Check[] = [
+const decoding: readonly ConfigCheck[] = [
   ...quotedSwitch,
   // The field is a Go struct, so no text can be decoded into it.
   refusedText('cluster-version', () => true, refuses(tr('cluster-version cannot be set in the file'))),
 ];
 
-const joining: readonly Check[] = [
+const joining: readonly ConfigCheck[] = [
   refusedIf(
     ['join'],
     (values) => values.config.deployer === 'tiup' && isStated(values, 'join'),
@@ -89,7 +90,7 @@ const joining: readonly Check[] = [
 ];
 
 /** Returns a check that an old `disable-` switch does not contradict its `enable-` successor. */
-function oldSwitch(name: string): Check {
+function oldSwitch(name: string): ConfigCheck {
   const [old, current] = [`schedule.disable-${name}`, `schedule.enable-${name}`];
   return refusedIf(
     [old, current],
@@ -104,7 +105,7 @@ const ratio = (name: string) => setting(`schedule.${name}-space-ratio`, { zeroIs
 const ratios = must(ratio('high'), '<', ratio('low'));
 
 /** Checks the order of the space ratios. A ratio has no nearest valid integer, so the only fix is to remove it. */
-const spaceRatios: Check = {
+const spaceRatios: ConfigCheck = {
   ...ratios,
   judge: (values) => {
     const refusal = ratios.judge(values);
@@ -112,7 +113,7 @@ const spaceRatios: Check = {
   },
 };
 
-const schedule: readonly Check[] = [
+const schedule: readonly ConfigCheck[] = [
   oldSwitch('remove-down-replica'),
   oldSwitch('replace-offline-replica'),
   oldSwitch('make-up-replica'),
@@ -126,7 +127,7 @@ const schedule: readonly Check[] = [
 const traceFlow = 'pd-server.trace-region-flow';
 const roundFlow = 'pd-server.flow-round-by-digit';
 
-const server: readonly Check[] = [
+const server: readonly ConfigCheck[] = [
   // Releases without the old key refuse it with any value, which config/removed reports.
   refusedIf(
     [traceFlow, roundFlow],
@@ -148,7 +149,7 @@ const server: readonly Check[] = [
   ),
 ];
 
-const logger: readonly Check[] = [
+const logger: readonly ConfigCheck[] = [
   alone(
     refusedIf(
       ['log-level', 'log.level'],
@@ -165,7 +166,7 @@ const allowedNames = 'security.cert-allowed-cn';
 const tick = duration('tick-interval');
 const election = duration('election-interval');
 
-const etcd: readonly Check[] = [
+const etcd: readonly ConfigCheck[] = [
   {
     ...alone(
       refusedIf(
@@ -192,7 +193,7 @@ const etcd: readonly Check[] = [
 ];
 
 /** Returns a check for a value with which PD starts, but then crashes or never elects a leader. */
-function unusable(key: string, isUnusable: (amount: number) => boolean, template: Template): Check {
+function unusable(key: string, isUnusable: (amount: number) => boolean, template: Template): ConfigCheck {
   return alone(refusedIf([key], (values) => isUnusable(numberOf(values, key)), template));
 }
 
@@ -205,7 +206,7 @@ const emptyDatabaseBytes = 16 * 1024;
 const method = 'security.encryption.data-encryption-method';
 const masterKey = 'security.encryption.master-key';
 
-const serving: readonly Check[] = [
+const serving: readonly ConfigCheck[] = [
   unusable(
     'quota-backend-bytes',
     (bytes) => bytes >= 1 && bytes < emptyDatabaseBytes,
@@ -231,7 +232,7 @@ const serving: readonly Check[] = [
   ),
 ];
 
-export const pdChecks: readonly Check[] = [
+export const pdChecks: readonly ConfigCheck[] = [
   ...decoding,
   ...joining,
   ...schedule,

@@ -3,7 +3,7 @@ import { type Message, message, type Template, tr, verbatim } from '../../../bas
 import { asScalar } from '../../../base/text/tree/walk';
 import { printBytes, printDuration, printNumber } from '../../../base/units/print';
 import { configKey } from '../../schemas/config/catalogue';
-import { defaultOf, type InForce, numberOf } from './in-force';
+import { defaultOf, type EffectiveConfig, numberOf } from './in-force';
 
 export type Unit = 'size' | 'duration' | 'number';
 
@@ -24,7 +24,7 @@ export interface Amount {
 export interface Term {
   /** All keys that the term may read. */
   readonly keys: readonly string[];
-  readonly of: (values: InForce) => Amount;
+  readonly of: (values: EffectiveConfig) => Amount;
 }
 
 const texts = {
@@ -40,7 +40,7 @@ export function printAmount(value: number, unit: Unit): string {
   return unit === 'duration' ? printDuration(value, 'exact').text : printNumber(value);
 }
 
-export function unitOf({ config }: InForce, key: string): Unit {
+export function unitOf({ config }: EffectiveConfig, key: string): Unit {
   const type = configKey(config.component, key)?.type;
   return type === 'size' || type === 'duration' ? type : 'number';
 }

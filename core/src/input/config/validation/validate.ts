@@ -5,17 +5,17 @@ import { broughtBy, ltsReleases } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../../formats/keys';
-import type { Change, Check, ConfigRefusal } from './check';
-import { type InForce, statedKeys } from './in-force';
+import type { Change, ConfigCheck, ConfigRefusal } from './check';
+import { type EffectiveConfig, statedKeys } from './in-force';
 
 /** The checks of a server in the order of its validation. */
 export interface Validation {
-  readonly checks: readonly Check[];
+  readonly checks: readonly ConfigCheck[];
   /** Returns the indexes in `checks` of the checks that read a key. */
   readonly readersOf: (key: string) => readonly number[];
 }
 
-export function validationOf(checks: readonly Check[]): Validation {
+export function validationOf(checks: readonly ConfigCheck[]): Validation {
   const readers = new Map<string, number[]>();
   for (const [at, { keys }] of checks.entries()) for (const key of new Set(keys)) append(readers, key, at);
   const sections = [...readers.keys()].filter((key) => key.endsWith('.'));
@@ -27,7 +27,7 @@ export function validationOf(checks: readonly Check[]): Validation {
 }
 
 export interface Refused extends ConfigRefusal {
-  readonly check: Check;
+  readonly check: ConfigCheck;
   /** The keys in the files that are involved. There is at least one. */
   readonly keys: readonly string[];
 }
@@ -43,7 +43,7 @@ export interface Overlay {
  * failures that involve a key that is already reported. Each failure keeps only the changes that fix it and break
  * nothing else.
  */
-export function validate(validation: Validation, values: InForce, over?: Overlay): Refused[] {
+export function validate(validation: Validation, values: EffectiveConfig, over?: Overlay): Refused[] {
   const all = over === undefined ? refusals(validation, values) : refusalsOver(validation, values, over);
   const reported = new Set<string>();
   const first = all.filter(({ keys }) => {
@@ -57,7 +57,7 @@ export function validate(validation: Validation, values: InForce, over?: Overlay
       refusals(validation, changed(values, change, refused)).every(({ check }) => others.has(check));
     const removal = refused.keys.slice(0, 1).map((key) => ({ key }));
     const changes = [...(refused.changes ?? []), ...removal].filter(mends);
-    return { ...refused, changes, ...doubted(refused, values) };
+    return { ...refused, changes, ...downgradeIfGuessed(refused, values) };
   });
 }
 
@@ -65,7 +65,10 @@ export function validate(validation: Validation, values: InForce, over?: Overlay
 const likelyReleases = ltsReleases.slice(0, 3);
 
 /** Downgrades a failure to information if the version is a guess and another likely version accepts the settings. */
-function doubted({ check, template, args }: Refused, values: InForce): Partial<ConfigRefusal> {
+function downgradeIfGuessed(
+  { check, template, args }: Refused,
+  values: EffectiveConfig,
+): Partial<ConfigRefusal> {
   if (!values.config.guessed) return {};
   const accepting = likelyReleases.find(
     (version) =>
@@ -82,7 +85,7 @@ function doubted({ check, template, args }: Refused, values: InForce): Partial<C
   };
 }
 
-function refusalsOver(validation: Validation, values: InForce, { keys, below }: Overlay): Refused[] {
+function refusalsOver(validation: Validation, values: EffectiveConfig, { keys, below }: Overlay): Refused[] {
   const again = refusals(validation, values, keys);
   if (below.length === 0) return again;
   const readers = new Set(keys.flatMap(validation.readersOf));
@@ -95,7 +98,7 @@ function refusalsOver(validation: Validation, values: InForce, { keys, below }: 
 /** Returns the failures of the checks that read one of the keys in `read`, in the order of the checks. */
 export function refusals(
   { checks, readersOf }: Validation,
-  values: InForce,
+  values: EffectiveConfig,
   read: readonly string[] = [...values.set.keys()],
 ): Refused[] {
   const concerned = [...new Set(read.flatMap(readersOf))].sort((a, b) => a - b);
@@ -111,13 +114,13 @@ export function refusals(
   return found;
 }
 
-function isInVersion({ since, until }: Check, version: string): boolean {
+function isInVersion({ since, until }: ConfigCheck, version: string): boolean {
   if (since !== undefined && broughtBy(version, since) === undefined) return false;
   return until === undefined || broughtBy(version, until) === undefined;
 }
 
 /** Returns the configuration after a change. A new entry borrows another entry's position, which no check reads. */
-function changed(values: InForce, { key, value }: Change, { keys }: Refused): InForce {
+function changed(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
   const set = new Map(values.set);
   const model: ConfigEntry | undefined = set.get(keys[0] ?? '');
   const scalar = asScalar(model?.value) ?? model?.pair.key;

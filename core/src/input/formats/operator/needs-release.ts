@@ -19,7 +19,7 @@ const messages: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
   more: tr('{key} needs {since} too.'),
 };
 
-interface Young {
+interface NewerField {
   readonly key: string;
   readonly pair: Pair;
   readonly since: string;
@@ -31,7 +31,7 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
   const named = find(root, 'kind');
   if (since !== undefined && named !== undefined)
     return [needsRelease(named.value ?? named.key, messages.kind, { args: { key: kind, since } })];
-  const young = youngIn(kind, mapAt(root, 'spec'), '');
+  const young = newerFieldsIn(kind, mapAt(root, 'spec'), '');
   return [...groupBy(young, ({ since }) => since)].map(([since, [first, ...others]]) =>
     needsRelease(first.pair.key, messages.needs, {
       args: { key: first.key, since },
@@ -55,12 +55,12 @@ export function untypedMounts(root: MapNode): Finding[] {
     .map(({ head }) => needsRelease(head, messages.mount));
 }
 
-function youngIn(kind: string, map: MapNode | undefined, above: string): Young[] {
-  return entries(map).flatMap((pair): Young[] => {
+function newerFieldsIn(kind: string, map: MapNode | undefined, above: string): NewerField[] {
+  return entries(map).flatMap((pair): NewerField[] => {
     const path = above + pair.key.text;
     const key = path.replace(/^template\.spec\./, '');
     const since = fieldSince(kind, key);
     if (since !== undefined) return [{ key, pair, since }];
-    return youngIn(kind, asMap(pair.value), `${path}.`);
+    return newerFieldsIn(kind, asMap(pair.value), `${path}.`);
   });
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../../base/findings/finding';
-import { surely } from '../../../base/findings/nearest';
+import { isNearMatch } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Block, Place } from '../../../base/text/tree/node';
 import type {
@@ -223,7 +223,7 @@ function checkLost(name: PlacedWord, before: Known, after: PolicySettings): Find
  */
 function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[] {
   if (names.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
-  const near = names.find((name) => surely(policy.text, name) && letters(policy.text) !== letters(name));
+  const near = names.find((name) => isNearMatch(policy.text, name) && letters(policy.text) !== letters(name));
   if (near === undefined) return [];
   const args = { name: policy.text, near };
   const fixes = [writeFix(policy.at, near)];

@@ -21,7 +21,7 @@ const isInWord = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\w$]/.test(String.fromCharCode(code)) ? 1 : 0,
 );
 /** A table by ASCII code: 1 if the character cannot start white space, a comment or a comment mark. */
-const isNeverNothing = Uint8Array.from({ length: 128 }, (_, code) =>
+const neverStartsTrivia = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\s#*/-]/.test(String.fromCharCode(code)) ? 0 : 1,
 );
 
@@ -33,7 +33,7 @@ export function* tokensOf(text: string, from = 0): Generator<Token> {
 /** Returns the first token at or after an offset. */
 export function tokenFrom(text: string, start: number): Token | undefined {
   let from = start;
-  for (let past = endOfNothing(text, from); past > from; past = endOfNothing(text, from)) from = past;
+  for (let past = endOfTrivia(text, from); past > from; past = endOfTrivia(text, from)) from = past;
   if (from >= text.length) return undefined;
   const letter = text[from];
   if (letter === "'" || letter === '"' || letter === '`')
@@ -51,12 +51,12 @@ export function tokenFrom(text: string, start: number): Token | undefined {
 }
 
 /** Returns the end of the white space, comment or code-comment mark at `at`, or `at` itself if there is none. */
-function endOfNothing(text: string, at: number): number {
+function endOfTrivia(text: string, at: number): number {
   if (at >= text.length) return at;
   // A large schema has millions of tokens, so the patterns are tried only if one of them can match.
   const first = text.charCodeAt(at);
   if (first === 32) return at + 1;
-  if (isNeverNothing[first] === 1) return at;
+  if (neverStartsTrivia[first] === 1) return at;
   const short =
     matchLength(space, text, at) || matchLength(lineComment, text, at) || matchLength(codeHead, text, at);
   if (short > 0) return at + short;

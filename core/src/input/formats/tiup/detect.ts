@@ -1,6 +1,6 @@
 /** Detects from its content whether a document is a TiUP topology. */
 
-import { surely } from '../../../base/findings/nearest';
+import { isNearMatch } from '../../../base/findings/nearest';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, find, mapAt, resolve } from '../../../base/text/tree/walk';
 import type { DocumentKind } from '../../cluster/cluster';
@@ -77,7 +77,7 @@ function holdsFields(value: YamlNode | undefined, fields: ReadonlySet<string> | 
  * adds 1.
  */
 function misspelt(name: string): number {
-  if ([...serverFields.keys()].some((known) => surely(name, known))) return 3;
+  if ([...serverFields.keys()].some((known) => isNearMatch(name, known))) return 3;
   return /_(server|servers|masters|workers)$/.test(name) ? 1 : 0;
 }
 

@@ -1,6 +1,6 @@
 /** Lists the server sections of a topology with their items, in the file's order. */
 
-import { surely } from '../../../base/findings/nearest';
+import { isNearMatch } from '../../../base/findings/nearest';
 import type { MapNode, Pair } from '../../../base/text/tree/node';
 import { asMap, asSequence, entries, find } from '../../../base/text/tree/walk';
 import type { ServerSection } from '../../schemas/tiup/field';
@@ -25,7 +25,7 @@ export const handWrittenKeysMax = 200;
 export function sectionOf(key: string, topology: MapNode): ServerSection | undefined {
   const exact = sectionsByName.get(key);
   if (exact !== undefined || topology.pairs.length > handWrittenKeysMax) return exact;
-  const meant = serverSections.find((section) => surely(key, section.name));
+  const meant = serverSections.find((section) => isNearMatch(key, section.name));
   return meant !== undefined && find(topology, meant.name) === undefined ? meant : undefined;
 }
 

@@ -43,7 +43,8 @@ export function namePorts(rows: readonly ListedPorts[]): NamedPorts {
   const withHttp = rows.filter(
     ({ component, numbers }) => component === 'tiflash' && numbers.length > httpLast.length,
   );
-  const oddity = (keys: readonly string[]) => sum(withHttp.map(({ numbers }) => oddityOf(numbers, keys)));
+  const oddity = (keys: readonly string[]) =>
+    sum(withHttp.map(({ numbers }) => distanceFromDefaults(numbers, keys)));
   const [likely, unlikely] =
     oddity(httpSecond) < oddity(httpLast) ? [httpSecond, httpLast] : [httpLast, httpSecond];
   const ofRows = rows.map((row) => {
@@ -83,7 +84,7 @@ const far = 100;
  * Returns how far TiFlash's ports are from their defaults in this order of keys. A common offset or a leading digit
  * is free.
  */
-function oddityOf(numbers: readonly number[], keys: readonly string[]): number {
+function distanceFromDefaults(numbers: readonly number[], keys: readonly string[]): number {
   const [moved = 0, ...offsets] = ['tcp_port', ...keys].map(
     (key, index) =>
       (numbers[index] ?? 0) - Number(tiflashServers.fields.find(({ name }) => name === key)?.fallback),

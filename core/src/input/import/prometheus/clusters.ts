@@ -2,7 +2,7 @@
 
 import { type Message, message } from '../../../base/messages/message';
 import { messages } from './messages';
-import type { Asking, Series } from './query';
+import type { QuerySteps, Series } from './query';
 
 export interface MonitoredCluster {
   /** The labels that select the cluster's metrics. */
@@ -19,7 +19,7 @@ export interface MonitoredCluster {
 const namingLabels = ['k8s_cluster', 'tidb_cluster', 'cluster'];
 
 /** Returns the cluster with this name, or the only cluster. Otherwise returns a message that lists the clusters. */
-export function* chooseCluster(wanted: string | undefined): Asking<MonitoredCluster | Message> {
+export function* chooseCluster(wanted: string | undefined): QuerySteps<MonitoredCluster | Message> {
   const metrics = '{__name__=~"tidb_server_maxprocs|tidb_executor_statement_total|tikv_store_size_bytes"}';
   const all = yield { query: `count by (${namingLabels.join(', ')}, kubernetes_namespace) (${metrics})` };
   if (all.length === 0) return message(messages.noData);

@@ -2,7 +2,7 @@
 
 import { printBytes, printDuration } from '../../../base/units/print';
 import { messages } from './messages';
-import { type Asking, lastValue, type Sample } from './query';
+import { lastValue, type QuerySteps, type Sample } from './query';
 import { dateOf, daySeconds, type Survey } from './survey';
 
 const mib = 1024 ** 2;
@@ -11,7 +11,7 @@ const storeStatus = 'pd_scheduler_store_status';
 const storeSize = 'tikv_store_size_bytes';
 
 /** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
-export function* measureData(survey: Survey): Asking<void> {
+export function* measureData(survey: Survey): QuerySteps<void> {
   // PD's leader sizes are one copy before compression, in MiB. `max` removes duplicates from a former PD leader.
   const logical = `sum(max by (store) (${survey.select(storeStatus, { type: 'leader_size' })})) * ${mib} > 0`;
   const used = survey.once(survey.select(storeSize, { type: 'used' }));
@@ -39,8 +39,8 @@ interface History {
 }
 
 /** Queries the history of a value. If it covers less than half of the period, queries that part again with a finer step. */
-function* historyOf(query: string, { start, now }: Survey): Asking<History | undefined> {
-  function* since(from: number): Asking<History | undefined> {
+function* historyOf(query: string, { start, now }: Survey): QuerySteps<History | undefined> {
+  function* since(from: number): QuerySteps<History | undefined> {
     const step = Math.max(1, Math.ceil((now - from) / pointsMost));
     const [series] = yield { query, range: { start: now - step * pointsMost, end: now, step } };
     return series && { samples: series.samples, step };

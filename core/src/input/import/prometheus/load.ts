@@ -5,7 +5,7 @@ import { roleName } from '../../../base/facts/roles';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
 import { coresMetric, type Machines } from './machines';
 import { messages } from './messages';
-import { type Asking, lastValue, type Sample, valuesBy } from './query';
+import { lastValue, type QuerySteps, type Sample, valuesBy } from './query';
 import { dateOf, daySeconds, type Survey, timeOf } from './survey';
 
 const statements = 'tidb_executor_statement_total';
@@ -14,7 +14,7 @@ const step = 300;
 const partSeconds = 3 * daySeconds;
 
 /** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at the peak. */
-export function* measureLoad(survey: Survey, { cores, counts }: Machines): Asking<void> {
+export function* measureLoad(survey: Survey, { cores, counts }: Machines): QuerySteps<void> {
   const ratesOf = (metric: string) => survey.once(`rate(${survey.select(metric)}[${step}s])`);
   const rates = ratesOf(statements);
   const history: Sample[] = [];

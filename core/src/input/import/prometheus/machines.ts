@@ -5,7 +5,7 @@ import { sum } from '../../../base/collections/sum';
 import { printBytes } from '../../../base/units/print';
 import type { ImportedNode } from '../inventory';
 import { messages } from './messages';
-import { type Asking, valuesBy } from './query';
+import { type QuerySteps, valuesBy } from './query';
 import { daySeconds, type Survey } from './survey';
 
 const measuredRoles = ['tidb', 'tikv'] as const;
@@ -29,8 +29,8 @@ export interface Machines {
 const downSecondsMost = 30 * daySeconds;
 
 /** Measures `cpu` and `memory` below `hardware.tidb` and `hardware.tikv`, and `hardware.tikv.disk`. */
-export function* measureMachines(survey: Survey): Asking<Machines> {
-  function* byInstance(metric: string, labels = {}, aggregate = 'max'): Asking<Map<string, number>> {
+export function* measureMachines(survey: Survey): QuerySteps<Machines> {
+  function* byInstance(metric: string, labels = {}, aggregate = 'max'): QuerySteps<Map<string, number>> {
     const query = `${aggregate} by (instance) (${survey.once(survey.select(metric, labels))})`;
     return valuesBy('instance', yield { query, time: survey.now });
   }
@@ -72,7 +72,7 @@ export function* measureMachines(survey: Survey): Asking<Machines> {
  * Returns the last known cores of the instances that are down. These have `up` at 0, while a removed instance has no
  * `up`.
  */
-function* coresOfDown(survey: Survey, role: MeasuredRole): Asking<Map<string, number>> {
+function* coresOfDown(survey: Survey, role: MeasuredRole): QuerySteps<Map<string, number>> {
   const isDown = `max by (instance) (${survey.select('up')}) == 0`;
   const time = survey.now;
   if ((yield { query: isDown, time }).length === 0) return new Map();

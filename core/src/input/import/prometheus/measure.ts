@@ -9,7 +9,7 @@ import { measureLoad } from './load';
 import { coresMetric, measureMachines, tidbNodes } from './machines';
 import { measureMemory } from './memory';
 import { messages } from './messages';
-import { type Asking, lastValue, valuesBy } from './query';
+import { lastValue, type QuerySteps, valuesBy } from './query';
 import { daySeconds, Survey } from './survey';
 
 export interface MeasureOptions {
@@ -31,7 +31,7 @@ export function* measureCluster({
   days,
   stores,
   listsTidb,
-}: MeasureOptions): Asking<NonNullable<Read>> {
+}: MeasureOptions): QuerySteps<NonNullable<Read>> {
   const cluster = yield* chooseCluster(name);
   if ('template' in cluster) return { ok: false, problem: cluster };
   const now = Math.floor(lastValue((yield { query: 'vector(time())' })[0]) ?? 0);
@@ -73,7 +73,7 @@ export function asPartial(part: Inventory, reason: string): Inventory {
 }
 
 /** Finds the labels that distinguish duplicates of a series, and adds them to the labels that `survey` ignores. */
-function* findReplicas(survey: Survey): Asking<void> {
+function* findReplicas(survey: Survey): QuerySteps<void> {
   const found = new Set<string>();
   // An instance has one series of each of these metrics, so any further series is a duplicate.
   for (const metric of Object.values(coresMetric)) {

@@ -4,7 +4,7 @@ import { printBytes } from '../../../base/units/print';
 import { type MemoryRole, memoryRoles } from '../../formats/plan/plan';
 import { coresMetric } from './machines';
 import { messages } from './messages';
-import { type Asking, lastValue } from './query';
+import { lastValue, type QuerySteps } from './query';
 import { daySeconds, type Survey } from './survey';
 
 /** A metric that only one role has, to identify its instances. All roles report their memory under the same name. */
@@ -18,7 +18,7 @@ const ownMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
 const resident = 'process_resident_memory_bytes';
 
 /** Measures `observed.tikvMemory` and the similar keys: the peak memory of any process of the role in the last day. */
-export function* measureMemory(survey: Survey): Asking<void> {
+export function* measureMemory(survey: Survey): QuerySteps<void> {
   const peaksOf = (metric: string) => `max_over_time(${survey.select(metric)}[${daySeconds}s])`;
   for (const role of memoryRoles) {
     const peaks =

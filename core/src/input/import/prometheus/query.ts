@@ -16,7 +16,7 @@ export interface Series {
 }
 
 /** A generator that yields one query at a time and receives the series of its reply. */
-export type Asking<Result> = Generator<Query, Result, readonly Series[]>;
+export type QuerySteps<Result> = Generator<Query, Result, readonly Series[]>;
 
 /** Returns the path and the query string for Prometheus's HTTP API. */
 export function queryPath({ query, time, range }: Query): string {

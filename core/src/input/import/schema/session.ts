@@ -36,7 +36,7 @@ export interface Server {
   readonly replicated: Replicated[];
 }
 
-export interface FileAtHand {
+export interface CurrentFile {
   readonly origin: NonNullable<Entry['origin']>;
   /** A dump describes tables and a migration changes them. Any other file may do either. */
   readonly kind: 'dump' | 'migration' | 'other';
@@ -57,7 +57,7 @@ export class Session {
 
   constructor(
     private readonly server: Server,
-    private readonly file: FileAtHand,
+    private readonly file: CurrentFile,
   ) {}
 
   /** Returns why the change, or a part of it, could not be applied. */

@@ -68,7 +68,7 @@ export function classInDirection(
 ): SettingClass | undefined {
   const inForce = { before: written.before ?? usual, after: written.after ?? usual };
   const { except, isDoubtful } = found;
-  const isFree = except !== undefined && goes(except, except === 'taken-out' ? written : inForce);
+  const isFree = except !== undefined && matchesDirection(except, except === 'taken-out' ? written : inForce);
   if (isFree) return restart(found.source, found.needs);
   return isFree === undefined || isDoubtful ? undefined : found;
 }
@@ -77,7 +77,7 @@ function amountOf(text: string): number {
   return parseReadableSize(text) ?? Number(text);
 }
 
-function goes(direction: Direction, { before, after }: Values): boolean | undefined {
+function matchesDirection(direction: Direction, { before, after }: Values): boolean | undefined {
   const isKnown = before !== undefined && after !== undefined;
   switch (direction) {
     // If Titan has no fixed default, it is on for a new store, and an existing store keeps its current state.

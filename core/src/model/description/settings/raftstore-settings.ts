@@ -9,7 +9,7 @@ import {
 import type { Cluster } from '../../../input/cluster/cluster';
 import { isWithin } from '../../../input/config/bounds';
 import { sharedConfig } from '../../../input/config/component-maps';
-import { type ConfigMap, judgedBy } from '../../../input/config/maps';
+import { type ConfigMap, configContextOf } from '../../../input/config/maps';
 import { statedSplitBytes } from '../../../input/config/region-size';
 import { amountOf, faultOf, resolved } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/formats/keys';
@@ -80,7 +80,7 @@ function statedIn(config: ConfigMap): Stated {
  * contradictory settings, so the defaults apply in that case.
  */
 export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
-  const judge = judgedBy(cluster, 'tikv');
+  const judge = configContextOf(cluster, 'tikv');
   const saidBy = (map: MapNode | undefined): Stated =>
     map === undefined ? {} : statedIn({ component: 'tikv', map, ...judge });
   const defaults = raftstoreDefaults(judge.version, {

@@ -6,7 +6,7 @@ import { atLeast } from '../../../base/facts/versions';
 import type { Edit, Fix } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { judgedBy } from '../../../input/config/maps';
+import { configContextOf } from '../../../input/config/maps';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { levelOut } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
@@ -120,7 +120,7 @@ function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSi
     ];
   }
   // Since v6.5, TiDB's own limit is set by SQL. A file can only limit the memory that the process sees.
-  if (instance.role === 'tidb' && atLeast(judgedBy(cluster, 'tidb').version, 'v6.5.0'))
+  if (instance.role === 'tidb' && atLeast(configContextOf(cluster, 'tidb').version, 'v6.5.0'))
     return lower(processLimit, bytes).map((size) => ({ ...size, bytes: bytes / usualShares.others }));
   const key = limitKeys[instance.role];
   return key === undefined ? [] : lower(key, bytes);

@@ -3,7 +3,7 @@
  * each section, in every release from v5.0.0 to v8.5.7. Unconditional bounds are in the catalogue instead.
  */
 import { tr } from '../../../../base/messages/message';
-import { type Check, type Condition, must, never, refuses } from '../check';
+import { type ConfigCheck, type ConfigCondition, must, never, refuses } from '../check';
 import { numberOf, wordOf } from '../in-force';
 import { constant, derived, setting } from '../terms';
 import { atStart, bound, clash, isOff, isOn, isStated, since, titan } from './conditions';
@@ -29,17 +29,17 @@ const aliasChecks = [
 );
 
 const ttl = 'storage.enable-ttl';
-const isSecondApi: Condition = {
+const isSecondApi: ConfigCondition = {
   keys: ['storage.api-version'],
   holds: (values) => numberOf(values, 'storage.api-version') === 2,
 };
 const ioMode = 'storage.io-rate-limit.mode';
-const limitsReads: Condition = {
+const limitsReads: ConfigCondition = {
   keys: [ioMode],
   holds: (values) => ['read-only', 'all-io'].includes(wordOf(values, ioMode) ?? ''),
 };
 
-const storageChecks: readonly Check[] = [
+const storageChecks: readonly ConfigCheck[] = [
   ...since(
     'v5.3.1',
     never([isSecondApi, isOff(ttl)], refuses(tr('storage.api-version 2 needs {ttl}: true', { ttl })), {
@@ -56,7 +56,7 @@ const storageChecks: readonly Check[] = [
 
 const notZero = (key: string) => bound(key, '>', constant(0, 'duration'));
 
-const serviceChecks: readonly Check[] = [
+const serviceChecks: readonly ConfigCheck[] = [
   notZero('resolved-ts.advance-ts-interval'),
   must(
     'resource-metering.report-receiver-interval',
@@ -73,7 +73,7 @@ const filesOfTiUP = 1_000_000;
 const [kvFiles, raftFiles] = ['rocksdb.max-open-files', 'raftdb.max-open-files'];
 
 /** Checks the limit of open files. Source: components/server/src/common.rs, check_system_config. */
-const openFilesCheck: Check = {
+const openFilesCheck: ConfigCheck = {
   keys: [kvFiles, raftFiles, ...titan.keys],
   judge: (values) => {
     const factor = titan.holds(values) ? 2 : 1;
@@ -90,7 +90,7 @@ const openFilesCheck: Check = {
 };
 
 /** The checks that run only at a real start: those of the key manager, and assertions in `build_cf_opt`, gRPC and Tokio. */
-const startChecks: readonly Check[] = [
+const startChecks: readonly ConfigCheck[] = [
   ...encryptionChecks,
   ...['defaultcf', 'writecf', 'lockcf', 'raftcf'].map((family) =>
     bound(`rocksdb.${family}.num-levels`, '<=', constant(7)),
@@ -99,7 +99,7 @@ const startChecks: readonly Check[] = [
   bound('server.status-thread-pool-size', '>=', constant(1)),
 ].map(atStart);
 
-export const tikvChecks: readonly Check[] = [
+export const tikvChecks: readonly ConfigCheck[] = [
   ...aliasChecks,
   ...masterKeyChecks,
   ...layoutChecks,

@@ -3,7 +3,7 @@
  * tikv/raft-engine, src/config.rs, sanitize.
  */
 import { tr } from '../../../../base/messages/message';
-import { type Check, type Condition, must, never, refuses, when } from '../check';
+import { type ConfigCheck, type ConfigCondition, must, never, refuses, when } from '../check';
 import { numberOf, statedKeys, wordOf } from '../in-force';
 import { constant, cores, derived, setting } from '../terms';
 import {
@@ -19,8 +19,8 @@ import {
   titan,
 } from './conditions';
 
-function apart(first: string, second: string, ...more: readonly Condition[]): Check {
-  const isSame: Condition = {
+function apart(first: string, second: string, ...more: readonly ConfigCondition[]): ConfigCheck {
+  const isSame: ConfigCondition = {
     keys: [first, second],
     holds: (values) => {
       const [one, other] = [first, second].map((key) => wordOf(values, key)?.replace(/\/$/, ''));
@@ -33,16 +33,16 @@ function apart(first: string, second: string, ...more: readonly Condition[]): Ch
   );
 }
 
-const notPartitioned = (condition: Condition, name: string) =>
+const notPartitioned = (condition: ConfigCondition, name: string) =>
   clash(condition, isPartitioned, name, 'partitioned-raft-kv');
 
-const hasWalDir: Condition = {
+const hasWalDir: ConfigCondition = {
   keys: ['rocksdb.wal-dir'],
   holds: (values) => Boolean(wordOf(values, 'rocksdb.wal-dir')),
 };
 
 /** The checks that `TikvConfig::validate` makes first. */
-export const layoutChecks: readonly Check[] = [
+export const layoutChecks: readonly ConfigCheck[] = [
   ...since(
     'v5.1.0',
     apart('raft-engine.dir', 'raftstore.raftdb-path'),
@@ -57,10 +57,10 @@ export const layoutChecks: readonly Check[] = [
   ...since('v7.3.0', notPartitioned(isOn('raftstore.use-delete-range'), 'raftstore.use-delete-range')),
 ];
 
-function familyChecks(family: string): Check[] {
+function familyChecks(family: string): ConfigCheck[] {
   const [ribbon, format] = [`${family}.ribbon-filter-above-level`, `${family}.format-version`];
   const rewrite = `${family}.titan.gc-merge-rewrite`;
-  const isOld: Condition = {
+  const isOld: ConfigCondition = {
     keys: [format],
     holds: (values) => !values.set.has(format) || numberOf(values, format) < 5,
   };
@@ -77,7 +77,7 @@ const writeTitan = 'rocksdb.writecf.titan.';
 const runMode = `${writeTitan}blob-run-mode`;
 
 /** If any key of the table is set, serde fills the other keys from the general default, whose mode is `normal`. */
-const writesBlobs: Condition = {
+const writesBlobs: ConfigCondition = {
   keys: [runMode, writeTitan],
   holds: (values) =>
     values.set.has(runMode)
@@ -100,17 +100,17 @@ const notUnordered = (db: string, key: string, condition = isOn(key)) =>
   clash(isOn(`${db}.enable-unordered-write`), condition, `${db}.enable-unordered-write`, key);
 
 /** The partitioned engine silently raises a threshold that is too small, so only the other engine rejects it. */
-const keepsThreshold: Condition = {
+const keepsThreshold: ConfigCondition = {
   keys: isPartitioned.keys,
   holds: (values) => !isPartitioned.holds(values),
 };
-const isFirstFormat: Condition = {
+const isFirstFormat: ConfigCondition = {
   keys: ['raft-engine.format-version'],
   holds: (values) => numberOf(values, 'raft-engine.format-version') === 1,
 };
 const [recycle, prefill] = ['raft-engine.enable-log-recycle', 'raft-engine.prefill-for-recycle'];
 
-export const engineChecks: readonly Check[] = [
+export const engineChecks: readonly ConfigCheck[] = [
   ...['defaultcf', 'lockcf', 'writecf', 'raftcf'].flatMap((name) => familyChecks(`rocksdb.${name}`)),
   never(
     [isStated('rocksdb.raftcf.write-buffer-limit')],

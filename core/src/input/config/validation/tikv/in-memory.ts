@@ -1,6 +1,6 @@
 /** Models TiKV's checks of the in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate. */
 import { tr } from '../../../../base/messages/message';
-import { type Check, type Condition, must, never, refuses, when } from '../check';
+import { type ConfigCheck, type ConfigCondition, must, never, refuses, when } from '../check';
 import { numberOf } from '../in-force';
 import { derived, setting } from '../terms';
 import { clash, gib, inBounds, isOff, isOn, mib, since } from './conditions';
@@ -26,7 +26,7 @@ const evict = setting('in-memory-engine.evict-threshold', {
 });
 
 /** Holds if the engine runs. Without a capacity, TiKV disables the engine if a fifth of the block cache is too small. */
-const runs: Condition = {
+const runs: ConfigCondition = {
   keys: [enable, ...capacity.keys, ...splitSize.keys],
   holds: (values) => {
     if (!isOn(enable).holds(values)) return false;
@@ -35,10 +35,16 @@ const runs: Condition = {
   },
 };
 
-const hasThreshold: Condition = { keys: [], holds: ({ set }) => set.has('in-memory-engine.evict-threshold') };
-const crossChecks: Condition = { keys: [crossCheck], holds: (values) => numberOf(values, crossCheck) > 0 };
+const hasThreshold: ConfigCondition = {
+  keys: [],
+  holds: ({ set }) => set.has('in-memory-engine.evict-threshold'),
+};
+const crossChecks: ConfigCondition = {
+  keys: [crossCheck],
+  holds: (values) => numberOf(values, crossCheck) > 0,
+};
 
-export const inMemoryChecks: readonly Check[] = since(
+export const inMemoryChecks: readonly ConfigCheck[] = since(
   'v8.5.0',
   clash(isOn(enable), isOn('storage.enable-ttl'), enable, 'storage.enable-ttl'),
   ...when(

@@ -5,8 +5,8 @@
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, tr } from '../../../../base/messages/message';
-import { type Check, type ConfigRefusal, must, when } from '../check';
-import { type InForce, numberOf } from '../in-force';
+import { type ConfigCheck, type ConfigRefusal, must, when } from '../check';
+import { type EffectiveConfig, numberOf } from '../in-force';
 import { printAmount, type Term } from '../terms';
 import { gib, isPartitioned, mib, since } from './conditions';
 
@@ -53,7 +53,7 @@ interface Cache {
  * Returns the size of the block cache. If three column families set their own sizes, the cache is their sum. Since
  * v7.3, that sum even overrides the capacity.
  */
-function cacheOf(values: InForce, memoryBytes: number): Cache {
+function cacheOf(values: EffectiveConfig, memoryBytes: number): Cache {
   const { set, config } = values;
   const hasFamilies = familyKeys.slice(0, 3).every((key) => set.has(key));
   if (hasFamilies && (!set.has(cacheKey) || atLeast(config.version, refusedSince))) {
@@ -80,7 +80,7 @@ export const blockCache: Term = {
 };
 
 /** Returns the size of the write buffers. An unknown default counts as 0, so the total is never overestimated. */
-function buffersOf(values: InForce, memoryBytes: number): number {
+function buffersOf(values: EffectiveConfig, memoryBytes: number): number {
   if (values.set.has(buffersKey)) return numberOf(values, buffersKey);
   return isPartitioned.holds(values) ? Math.min(Math.floor(shares.buffers * memoryBytes), 8 * gib) || 0 : 0;
 }
@@ -91,7 +91,7 @@ function partsOf(cache: Cache, buffers: number): Message {
     : message(messages.withBuffers, { cache: cache.text, buffers: print(buffers) });
 }
 
-function aboveMemory(values: InForce): ConfigRefusal | undefined {
+function aboveMemory(values: EffectiveConfig): ConfigRefusal | undefined {
   const [limit, memory] = [numberOf(values, limitKey), values.machine.memoryBytes];
   if (!(limit > memory)) return undefined;
   return {
@@ -101,7 +101,7 @@ function aboveMemory(values: InForce): ConfigRefusal | undefined {
   };
 }
 
-function belowCache(values: InForce): ConfigRefusal | undefined {
+function belowCache(values: EffectiveConfig): ConfigRefusal | undefined {
   const limit = numberOf(values, limitKey);
   const memory = values.machine.leastMemoryBytes;
   const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
@@ -122,7 +122,7 @@ function belowCache(values: InForce): ConfigRefusal | undefined {
 }
 
 /** Checks the default limit. If no limit is set, TiKV derives it from the cache and caps it at the memory. */
-function aboveUsualLimit(values: InForce): ConfigRefusal | undefined {
+function aboveUsualLimit(values: EffectiveConfig): ConfigRefusal | undefined {
   const memory = values.machine.memoryBytes;
   const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
   // The rules on block caches report a capacity that is too large by itself.
@@ -145,7 +145,7 @@ function aboveUsualLimit(values: InForce): ConfigRefusal | undefined {
 
 const allKeys = [limitKey, buffersKey, ...cacheKeys];
 
-export const memoryChecks: readonly Check[] = [
+export const memoryChecks: readonly ConfigCheck[] = [
   { keys: [limitKey], code, judge: aboveMemory },
   ...since(
     refusedSince,

@@ -2,8 +2,8 @@
  * Models TiKV's checks of the read pools and the scheduler pool. Source: tikv/tikv, src/config/mod.rs,
  * ReadPoolConfig, and src/storage/config.rs.
  */
-import { type Check, type Condition, must, when } from '../check';
-import { flagOf, type InForce, statedKeys } from '../in-force';
+import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
+import { type EffectiveConfig, flagOf, statedKeys } from '../in-force';
 import { constant, cores, derived, setting } from '../terms';
 import { bound, inBounds, mib, since } from './conditions';
 
@@ -14,18 +14,18 @@ type Pool = (typeof pools)[number];
 const [oldConcurrency, oldStack] = ['server.end-point-concurrency', 'server.end-point-stack-size'];
 
 /** Returns whether a pool is unified. Without `use-unified-pool`, a pool is unified unless any of its keys is set. */
-function isUnified(values: InForce, pool: Pool): boolean | undefined {
+function isUnified(values: EffectiveConfig, pool: Pool): boolean | undefined {
   const key = `${pool}use-unified-pool`;
   if (values.set.has(key)) return flagOf(values, key);
   return statedKeys(values, pool === pools[0] ? [pool] : [pool, oldConcurrency, oldStack]).length === 0;
 }
 
-const anyUnified: Condition = {
+const anyUnified: ConfigCondition = {
   keys: [...pools, oldConcurrency, oldStack],
   holds: (values) => pools.some((pool) => isUnified(values, pool)),
 };
 
-function ofItsOwn(pool: Pool, ...more: readonly Check[]): Check[] {
+function ofItsOwn(pool: Pool, ...more: readonly ConfigCheck[]): ConfigCheck[] {
   const names = ['high', 'normal', 'low'].flatMap((level) => [
     `${level}-concurrency`,
     `max-tasks-per-worker-${level}`,
@@ -44,7 +44,7 @@ const [least, most] = ['readpool.unified.min-thread-count', 'readpool.unified.ma
 const usualThreads = atLeastFour('0.8 × {a}', (count) => Math.floor(0.8 * count));
 const mostThreads = atLeastFour('10 × {a}', (count) => 10 * Math.floor(count));
 
-export const poolChecks: readonly Check[] = [
+export const poolChecks: readonly ConfigCheck[] = [
   ...when(
     anyUnified,
     inBounds(least),

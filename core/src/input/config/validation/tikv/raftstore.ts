@@ -1,5 +1,5 @@
 /** Models TiKV's checks of Raft's timers, log and pools. Source: tikv/tikv, components/raftstore/src/store/config.rs. */
-import { type Check, must, when } from '../check';
+import { type ConfigCheck, must, when } from '../check';
 import { constant, derived, setting } from '../terms';
 import {
   atStart,
@@ -46,13 +46,13 @@ const count = setting(countLimit, {
   fallback: choose(isPartitioned, choose(fromRelease('v7.3.0'), constant(10_000), usualCount), usualCount),
 });
 
-const percentBounds = (key: string): Check[] =>
+const percentBounds = (key: string): ConfigCheck[] =>
   [bound(key, '>=', constant(1)), bound(key, '<=', constant(100))].map((check) => ({
     ...check,
     until: ['v7.5.7', 'v8.5.4'],
   }));
 
-export const raftstoreChecks: readonly Check[] = [
+export const raftstoreChecks: readonly ConfigCheck[] = [
   must(election, '>', heartbeat),
   must(fewest, '>=', election),
   must(fewest, '<', most),

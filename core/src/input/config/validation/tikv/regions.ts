@@ -5,7 +5,7 @@
 
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
 import { tr } from '../../../../base/messages/message';
-import { type Check, type Condition, must, when } from '../check';
+import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { numberOf } from '../in-force';
 import { constant, derived, setting, type Term } from '../terms';
 import { choose, fromRelease, gib, inBounds, isOn, isPartitioned, mib, since } from './conditions';
@@ -13,7 +13,7 @@ import { choose, fromRelease, gib, inBounds, isOn, isPartitioned, mib, since } f
 /** Returns a term for a key of `coprocessor`. It falls back to the old name below `raftstore`, and then to `fallback`. */
 function moved(name: string, fallback: Term): Term {
   const [key, old] = [`coprocessor.${name}`, `raftstore.${name}`];
-  const usesOld: Condition = {
+  const usesOld: ConfigCondition = {
     keys: [old],
     holds: (values) => !values.set.has(key) && numberOf(values, old) !== 0,
   };
@@ -60,7 +60,7 @@ const maxKeys = setting('coprocessor.region-max-keys', {
  * Returns a check that the maximum is not below the split limit. The fix sets it to 1.5 times the limit, like the
  * defaults.
  */
-function aboveSplit(split: Term, max: Term): Check {
+function aboveSplit(split: Term, max: Term): ConfigCheck {
   const check = must(split, '<=', max);
   return {
     ...check,
@@ -85,7 +85,7 @@ const approximate = setting('coprocessor.region-size-threshold-for-approximate',
   ),
 });
 
-export const regionChecks: readonly Check[] = [
+export const regionChecks: readonly ConfigCheck[] = [
   aboveSplit(splitSize, maxSize),
   aboveSplit(splitKeys, maxKeys),
   ...since(

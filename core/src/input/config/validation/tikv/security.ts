@@ -3,17 +3,17 @@
  * components/encryption.
  */
 import { tr } from '../../../../base/messages/message';
-import { type Check, type Condition, never, refuses } from '../check';
-import { type InForce, statedKeys, wordOf } from '../in-force';
+import { type ConfigCheck, type ConfigCondition, never, refuses } from '../check';
+import { type EffectiveConfig, statedKeys, wordOf } from '../in-force';
 
 const encryption = 'security.encryption.';
 
 export const tlsKeys: readonly string[] = ['ca', 'cert', 'key'].map((name) => `security.${name}-path`);
 
 /** Serde, TiKV's decoder, selects the kind of master key by `type`, so the table must have that key. */
-export const masterKeyChecks: readonly Check[] = ['master-key', 'previous-master-key'].map((name) => {
+export const masterKeyChecks: readonly ConfigCheck[] = ['master-key', 'previous-master-key'].map((name) => {
   const [table, type] = [`${encryption}${name}.`, `${encryption}${name}.type`];
-  const holds = (values: InForce) =>
+  const holds = (values: EffectiveConfig) =>
     values.set.has(type)
       ? !['plaintext', 'file', 'kms'].includes(wordOf(values, type) ?? 'file')
       : statedKeys(values, [table]).length > 0;
@@ -25,7 +25,7 @@ export const masterKeyChecks: readonly Check[] = ['master-key', 'previous-master
   );
 });
 
-const isEmpty = (values: InForce, key: string) => !values.set.has(key) || wordOf(values, key) === '';
+const isEmpty = (values: EffectiveConfig, key: string) => !values.set.has(key) || wordOf(values, key) === '';
 
 export const tlsCheck = never(
   [{ keys: tlsKeys, holds: (values) => new Set(tlsKeys.map((key) => isEmpty(values, key))).size > 1 }],
@@ -35,21 +35,21 @@ export const tlsCheck = never(
 const [method, type] = [`${encryption}data-encryption-method`, `${encryption}master-key.type`];
 
 /** Returns the master key's type, or undefined if its table lacks `type`. `masterKeyChecks` reports that case. */
-function typeOf(values: InForce): string | undefined {
+function typeOf(values: EffectiveConfig): string | undefined {
   if (values.set.has(type)) return wordOf(values, type);
   return statedKeys(values, [`${encryption}master-key.`]).length === 0 ? 'plaintext' : undefined;
 }
 
-function isType(word: string): Condition {
+function isType(word: string): ConfigCondition {
   return { keys: [type], holds: (values) => typeOf(values) === word };
 }
 
-const encrypts: Condition = {
+const encrypts: ConfigCondition = {
   keys: [method],
   holds: (values) => /^(?:aes\d+|sm4)-ctr$/i.test(wordOf(values, method) ?? ''),
 };
 
-function needs(word: string, name: string): Check {
+function needs(word: string, name: string): ConfigCheck {
   const key = `${encryption}master-key.${name}`;
   return never(
     [isType(word), { keys: [key], holds: (values) => isEmpty(values, key) }],
@@ -58,7 +58,7 @@ function needs(word: string, name: string): Check {
 }
 
 /** The checks that the key manager makes when it starts. */
-export const encryptionChecks: readonly Check[] = [
+export const encryptionChecks: readonly ConfigCheck[] = [
   needs('file', 'path'),
   needs('kms', 'key-id'),
   never(

@@ -2,7 +2,7 @@
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
-import { nearest, surely } from '../../../../base/findings/nearest';
+import { isNearMatch, nearest } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
 import { asObject, type Json, sameJson } from '../../../../base/text/json/value';
 import type {
@@ -126,7 +126,8 @@ function unknownField(
     return problem('operator/unknown-field', pair.key, messages.unknown.unknown, { key, where }, upstream);
   }
   const title = message(messages.fixes.rename, { name: near });
-  const fix = find(map, near) === undefined ? [replacement(title, surely(key, near), pair.key, near)] : [];
+  const fix =
+    find(map, near) === undefined ? [replacement(title, isNearMatch(key, near), pair.key, near)] : [];
   const args = { key, where, nearest: near };
   return problem('operator/unknown-field', pair.key, messages.unknown.nearest, args, upstream, fix);
 }

@@ -44,7 +44,7 @@ export function readRules(path: string, root: YamlNode, shape: RuleFileShape): R
     words: parts.flatMap(({ words }) => words),
   };
   const findings = [
-    ...strangers(root),
+    ...nonObjectItems(root),
     ...parts.flatMap((part) => part.findings),
     ...checkTogether(
       file,
@@ -60,7 +60,7 @@ function itemsOf(root: YamlNode): readonly MapNode[] {
 }
 
 /** Reports the items of the list that are not objects. */
-function strangers(root: YamlNode): Finding[] {
+function nonObjectItems(root: YamlNode): Finding[] {
   const items = asSequence(root)?.items ?? [];
   return items
     .filter((item) => asMap(item) === undefined)

@@ -3,7 +3,7 @@
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { newFinding, replacement } from '../../../../base/findings/finding';
-import { nearest, surely } from '../../../../base/findings/nearest';
+import { isNearMatch, nearest } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
 import { removeBranch } from '../../../../base/text/edit/remove-branch';
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
@@ -86,7 +86,7 @@ function meant(key: string, index: ReadonlyMap<string, Field>): string | undefin
 export function rename(pair: Pair, map: MapNode, name: string): Fix[] {
   if (find(map, name) !== undefined) return [];
 
-  const safe = surely(pair.key.text, name) || synonyms.get(pair.key.text) === name;
+  const safe = isNearMatch(pair.key.text, name) || synonyms.get(pair.key.text) === name;
   return [replacement(message(fixes.rename, { name }), safe, pair.key, name)];
 }
 
