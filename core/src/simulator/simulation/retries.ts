@@ -8,7 +8,10 @@ import type { Description } from '../../model/description/describe';
 import type { TimeRange } from '../../model/results/results';
 import type { Gap } from './gaps';
 
-/** Pauses between the tries of a request double up to a cap, and half of each is random. A request gives up after the budget. */
+/**
+ * The client's back-off. Pauses between tries double up to the cap, and half of each is random. A request fails once
+ * the budget is used up.
+ */
 export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
 
 /**

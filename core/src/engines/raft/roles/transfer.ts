@@ -4,7 +4,10 @@ import { sendAppend } from '../replicate';
 import { send } from '../send';
 import type { Progress } from '../tracker/progress';
 
-/** Brings the transferee up to date, then tells it to campaign. Source: etcd-io/raft raft.go, MsgTransferLeader; thesis 3.10. */
+/**
+ * Brings the transferee up to date, then tells it to campaign.
+ * Source: etcd-io/raft raft.go, MsgTransferLeader; thesis 3.10.
+ */
 export function transferTo(
   node: RaftNode,
   leadership: Leadership,
