@@ -297,7 +297,7 @@ export class World implements Surroundings {
   private forgetWishes(): void {
     for (const member of this.members) {
       const { extras, leadership } = member.node ?? {};
-      if ((extras?.requestedSnapshot ?? 0) === 0 && (leadership?.snapshotWishes?.size ?? 0) === 0) continue;
+      if ((extras?.requestedSnapshot ?? 0) === 0 && (leadership?.snapshotRequests?.size ?? 0) === 0) continue;
       member.crash('kept');
       member.restart();
     }

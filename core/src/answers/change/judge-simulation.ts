@@ -2,7 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { roomUpTo } from '../../simulator/pd/any-room';
+import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { breachesOf } from '../conditions/breaches';
 import { repairWords } from '../diagnosis/messages/repair';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
@@ -69,7 +69,7 @@ export function judgeSimulation(book: Runbook, ending: Ending): void {
 function nameRisks(book: Runbook, ending: Ending): void {
   const { world, before } = ending.stage;
   const moments = before.map((_, place) => world.momentOf(place));
-  const upTo = roomUpTo(ending.cluster, before, moments);
+  const upTo = highestSafeFill(ending.cluster, before, moments);
   if (upTo !== undefined) book.risks.push(message(repairWords.room, { fill: printShare(upTo) }));
   for (const [at, step] of book.steps.entries()) {
     const restarts = ending.operations.filter(

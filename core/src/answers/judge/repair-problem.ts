@@ -7,7 +7,7 @@ import { printShare } from '../../base/units/print';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
-import type { Refill, Shortfall } from '../../simulator/pd/refill';
+import type { Refill, RefillResult } from '../../simulator/pd/refill';
 import { togetherMessage } from '../../simulator/pd/together';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -73,7 +73,7 @@ function simulateRepair(
 
 function problemOf(
   cluster: Description,
-  { world, lacking, regions, together }: Shortfall,
+  { world, lacking, regions, together }: RefillResult,
 ): RepairProblem | undefined {
   if (lacking.length === 0) {
     const [why] = togetherMessage(together);

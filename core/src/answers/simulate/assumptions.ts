@@ -5,7 +5,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { surplusAssumption } from '../../model/description/describe';
-import { healthyWriteMs } from '../../simulator/simulation/hindrance';
+import { healthyWriteMs } from '../../simulator/simulation/blocked-requests';
 import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';

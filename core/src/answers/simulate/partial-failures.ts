@@ -2,7 +2,7 @@
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
-import type { Hindrance } from '../../simulator/simulation/hindrance';
+import type { BlockedRequests } from '../../simulator/simulation/blocked-requests';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import { type Ending, namesOf } from './ending';
@@ -35,7 +35,7 @@ const messages = {
 export function partialFailureMessages(ending: Ending): Message[] {
   const { stage, last, cluster } = ending;
   const { isForwarded } = cluster.requests;
-  const atPeak = (kind: keyof Hindrance, template: Template) => {
+  const atPeak = (kind: keyof BlockedRequests, template: Template) => {
     const peak = stage.periods.reduce((most, period) => Math.max(most, period[kind]), 0);
     return peak === 0 ? [] : [message(template, { share: printShare(last[kind] || peak) })];
   };

@@ -16,7 +16,7 @@ import type { NextStep } from '../../model/results/next-step';
 import type { SimulateResult } from '../../model/results/results';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { verdictSentence } from '../../model/results/verdict';
-import { roomUpTo } from '../../simulator/pd/any-room';
+import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
@@ -55,7 +55,7 @@ export function resultOf(
     healsMs === undefined &&
     !script.steps.some((step) => step.kind === 'do' && step.data) &&
     !script.writing?.isPlanned
-      ? roomUpTo(
+      ? highestSafeFill(
           cluster,
           stage.before,
           stores.map(({ after }) => after),

@@ -2,7 +2,7 @@
 
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { roomUpTo, withAnyRoom } from '../../simulator/pd/any-room';
+import { highestSafeFill, withoutLowSpaceLimit } from '../../simulator/pd/assumed-fill';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
@@ -26,7 +26,7 @@ export function aftermathOf(
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
-  const cluster = withAnyRoom(whole);
+  const cluster = withoutLowSpaceLimit(whole);
   const places = [...cluster.stores.keys()].filter((at) => failed.has(cluster.stores[at]?.store.id ?? 0));
   const { world, lacking, together } = new Refill(cluster, layout).after(
     places,
@@ -45,7 +45,7 @@ export function aftermathOf(
   };
   const before = new World(whole, layout);
   const momentsOf = (one: World) => [...whole.stores.keys()].map((place) => one.momentOf(place));
-  const fill = roomUpTo(whole, momentsOf(before), momentsOf(world));
+  const fill = highestSafeFill(whole, momentsOf(before), momentsOf(world));
   return {
     census: censusOf(later(), layout.weight),
     cluster: { ...cluster, view: world.now },

@@ -18,7 +18,7 @@ const roundHops = 10;
 const maxEvents = 20_000;
 
 /** The peer on a store whose process is running. */
-interface Seat {
+interface RunningPeer {
   readonly id: number;
   readonly storage: MemoryStorage;
   readonly peer: TikvPeer;
@@ -41,7 +41,7 @@ export class RegionGroup {
   private readonly queue = new TimeQueue();
   private readonly tasks = new Map<number, () => void>();
   private scheduled = 0;
-  private readonly seats = new Map<number, Seat>();
+  private readonly seats = new Map<number, RunningPeer>();
   private readonly storages = new Map<number, MemoryStorage>();
   private readonly deaf = new Set<number>();
   /** The stores that lose power before their next sync. */
@@ -192,19 +192,19 @@ export class RegionGroup {
     return false;
   }
 
-  private seat(id: number, startedMs: number, tickInMs: number, staleInMs: number): Seat | undefined {
+  private seat(id: number, startedMs: number, tickInMs: number, staleInMs: number): RunningPeer | undefined {
     const storage = this.storages.get(id);
     if (storage === undefined) return undefined;
     const node = createNode({ id, settings: this.core, storage });
     const tickMs = this.settings.baseTickMs * (1 + this.random.unit() / 100);
     const seat = { id, storage, peer: new TikvPeer(node, this.settings, startedMs), tickMs, clocked: false };
     this.seats.set(id, seat);
-    this.wind(seat, tickInMs);
+    this.scheduleTick(seat, tickInMs);
     this.checkStale(seat, staleInMs);
     return seat;
   }
 
-  private later(delayMs: number, seat: Seat, task: () => void): void {
+  private later(delayMs: number, seat: RunningPeer, task: () => void): void {
     if (!Number.isFinite(delayMs)) return;
     const at = ++this.scheduled;
     this.tasks.set(at, () => {
@@ -214,7 +214,7 @@ export class RegionGroup {
     this.queue.push(this.nowMs + delayMs, at);
   }
 
-  private wind(seat: Seat, inMs: number): void {
+  private scheduleTick(seat: RunningPeer, inMs: number): void {
     if (seat.clocked || this.settings.baseTickMs <= 0) return;
     seat.clocked = true;
     this.later(inMs, seat, () => {
@@ -223,7 +223,7 @@ export class RegionGroup {
     });
   }
 
-  private checkStale(seat: Seat, inMs: number): void {
+  private checkStale(seat: RunningPeer, inMs: number): void {
     const { staleCheckMs } = this.settings;
     if (staleCheckMs <= 0) return;
     this.later(inMs, seat, () => {
@@ -233,7 +233,7 @@ export class RegionGroup {
   }
 
   /** Runs `task`, then persists, sends and applies the output of the peer. */
-  private act(seat: Seat, task: () => void): void {
+  private act(seat: RunningPeer, task: () => void): void {
     task();
     const { peer, storage } = seat;
     const { node } = peer;
@@ -255,11 +255,11 @@ export class RegionGroup {
       peer.extras = [];
       for (const extra of extras) this.sendExtra(extra);
     }
-    if (peer.ticking) this.wind(seat, seat.tickMs);
+    if (peer.ticking) this.scheduleTick(seat, seat.tickMs);
   }
 
   /** Throws if a leader violates Raft's safety: one leader per term, and no loss of a confirmed write. */
-  private checkLeader({ id, peer }: Seat): void {
+  private checkLeader({ id, peer }: RunningPeer): void {
     const { log, term } = peer.node;
     const { confirmed } = this;
     if ((this.leaders.get(term) ?? id) !== id) throw new Error('a term of Raft has one leader');

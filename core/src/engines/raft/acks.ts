@@ -83,7 +83,7 @@ function appendRejected(node: RaftNode, leadership: Leadership, progress: Progre
   settings.observer?.({ id, kind: 'append-rejection', message });
   const { rejectHint, logTerm, requestSnapshot } = message;
   if (requestSnapshot !== 0) {
-    if (!snapshotWished(leadership, progress, message)) return;
+    if (!recordSnapshotRequest(leadership, progress, message)) return;
   } else {
     const hint = logTerm > 0 ? log.findConflictByTerm(rejectHint, logTerm) : rejectHint;
     if (!progress.maybeDecrease(message.index, hint)) return;
@@ -97,12 +97,12 @@ function appendRejected(node: RaftNode, leadership: Leadership, progress: Progre
  * Records a member's request for a snapshot. Returns false if it is stale. Source: tikv/raft-rs progress.rs,
  * maybe_decr_to.
  */
-function snapshotWished(leadership: Leadership, progress: Progress, message: Message): boolean {
+function recordSnapshotRequest(leadership: Leadership, progress: Progress, message: Message): boolean {
   const { index, requestSnapshot } = message;
   if (progress.state === ProgressState.Replicate && index < progress.match) return false;
   if (progress.pendingSnapshot >= requestSnapshot) return false;
-  if (leadership.snapshotWishes === null) leadership.snapshotWishes = new Map();
-  leadership.snapshotWishes.set(progress.id, requestSnapshot);
+  if (leadership.snapshotRequests === null) leadership.snapshotRequests = new Map();
+  leadership.snapshotRequests.set(progress.id, requestSnapshot);
   progress.flowPaused = false;
   return true;
 }
@@ -116,7 +116,7 @@ export function heartbeatAnswered(
 ): void {
   progress.recentActive = true;
   progress.flowPaused = false;
-  const wishes = leadership.snapshotWishes?.has(progress.id) ?? false;
+  const wishes = leadership.snapshotRequests?.has(progress.id) ?? false;
   const behind = progress.match < node.log.lastIndex || wishes;
   // Send an append even if it is empty. It unblocks a full window, and shows that a probed member is back.
   if (behind || progress.state === ProgressState.Probe) sendAppend(node, leadership, progress, true);

@@ -20,7 +20,7 @@ export class Leadership extends Tracker {
   /** The reads that wait for a quorum, or for the first commit of the term. */
   reads: ReadQueue | null = null;
   /** raft-rs: the members that requested a snapshot, with the minimum index that each needs. */
-  snapshotWishes: Map<number, number> | null = null;
+  snapshotRequests: Map<number, number> | null = null;
 }
 
 /** An append that has not been sent yet. `entries` is the same array as in `message`, so entries can be added. */

@@ -16,7 +16,7 @@ export function sendAppend(
   evenEmpty: boolean,
 ): boolean {
   if (progress.isPaused) return false;
-  if (leadership.snapshotWishes?.has(progress.id)) return sendSnapshot(node, leadership, progress);
+  if (leadership.snapshotRequests?.has(progress.id)) return sendSnapshot(node, leadership, progress);
   const { log, settings } = node;
   const { next } = progress;
   const previousTerm = log.termAt(next - 1);
@@ -67,14 +67,14 @@ function joinUnsent(node: RaftNode, to: number, next: number, entries: readonly 
 }
 
 /** Sends a snapshot to an active member, if one is ready. Source: etcd-io/raft raft.go, maybeSendSnapshot; paper 7. */
-function sendSnapshot(node: RaftNode, { snapshotWishes }: Leadership, progress: Progress): boolean {
+function sendSnapshot(node: RaftNode, { snapshotRequests }: Leadership, progress: Progress): boolean {
   const { id, log, settings } = node;
   if (!progress.recentActive) {
     settings.observer?.({ id, kind: 'snapshot-to-inactive', peer: progress });
     return false;
   }
   const snapshot = log.newestSnapshot();
-  if (snapshot === null || snapshot.index < (snapshotWishes?.get(progress.id) ?? 1)) {
+  if (snapshot === null || snapshot.index < (snapshotRequests?.get(progress.id) ?? 1)) {
     settings.observer?.({ id, kind: 'snapshot-not-ready', peer: progress });
     return false;
   }
@@ -82,7 +82,7 @@ function sendSnapshot(node: RaftNode, { snapshotWishes }: Leadership, progress: 
   const { firstIndex, committed } = log;
   settings.observer?.({ id, kind: 'snapshot-sent', firstIndex, committed, index, term, peer: progress });
   progress.becomeSnapshot(index);
-  snapshotWishes?.delete(progress.id);
+  snapshotRequests?.delete(progress.id);
   settings.observer?.({ id, kind: 'snapshot-paused', peer: progress });
   const message = newMessage(MessageType.Snap, progress.id);
   message.snapshot = snapshot;

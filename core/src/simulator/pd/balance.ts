@@ -89,7 +89,7 @@ export function* balancingLeaders(world: World, choose: Choose, most: number): G
   for (let rounds = regions.length, quiet = 0; rounds > 0 && moved < most && quiet < quietRounds; rounds--) {
     yield Math.min(1, moved / Math.max(1, tooMany));
     if (quiet === 0) {
-      world.hear();
+      world.receiveHeartbeats();
       view = withTolerance(world.now, tolerantSizeRatio);
     }
     const made: readonly Operator[] = balanceLeader(

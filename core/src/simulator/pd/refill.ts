@@ -14,7 +14,7 @@ import { togetherShare } from './together';
 import { World } from './world';
 
 /** The state of the requested Regions after the repair. */
-export interface Shortfall {
+export interface RefillResult {
   readonly world: World;
   /** The Regions that keep their quorum but have fewer copies than before. */
   readonly lacking: readonly Region[];
@@ -38,7 +38,7 @@ export class Refill {
   }
 
   /** Simulates the repair after the stores at the indexes `failed` are lost. Reports only on the given classes of data. */
-  after(failed: readonly number[], classes: ReadonlySet<number>): Shortfall {
+  after(failed: readonly number[], classes: ReadonlySet<number>): RefillResult {
     const { cluster, layout } = this;
     const turns = new InTurns(cluster, layout.regions.length * 3);
     const world = new World(cluster, layout, turns);
@@ -48,7 +48,7 @@ export class Refill {
     for (const storeIndex of failed) world.switch(storeIndex, false);
     elect(world, dice);
     const downMs = cluster.view.config.schedule.maxStoreDownMs + 1;
-    world.hear(downMs);
+    world.receiveHeartbeats(downMs);
     const patrol = new Patrol(world, turns, choose);
     patrol.enlist(reportDown(world, downMs));
     // A store that is being removed is drained at the same time.
@@ -62,7 +62,7 @@ export class Refill {
     for (let turn = 0; balances && turn < balancingMost && hasFullDisk(world); turn++) {
       if (!world.regions.some(isShort)) break;
       turns.open();
-      world.hear();
+      world.receiveHeartbeats();
       if (!balanceRegions(world, turns, choose)) break;
       patrol.retry();
       patrol.finish();
@@ -70,7 +70,7 @@ export class Refill {
     const isAsked = ({ id }: Region) => classes.has(layout.classes[id - 1] ?? 0);
     const asked = world.regions.filter(isAsked);
     const lacking = asked.filter(isShort);
-    world.hear();
+    world.receiveHeartbeats();
     const together = togetherShare(cluster, layout.regions.filter(isAsked), asked);
     return { world, lacking, regions: asked.length, together };
   }

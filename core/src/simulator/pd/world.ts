@@ -12,12 +12,12 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
-import { heardStore } from './heard-store';
 import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
 import { LimitRoom } from './limit-room';
 import { firstMoment, type Moment, momentAfter } from './moment';
 import type { Move, Timing } from './pace';
+import { storeAfterHeartbeat } from './store-heartbeat';
 
 /** A store's "place" is its index in the description. A sampled Region represents several, and has their total size. */
 export class World {
@@ -54,10 +54,7 @@ export class World {
   /** For each store, the bytes with which a simulated failure has filled its disk. */
   private readonly foreignBytes = new Map<number, number>();
   private view: ClusterView;
-  /**
-   * Set in the constructor: V8 treats a field initialised to 0 as an int32, and would deoptimise after 25 simulated
-   * days.
-   */
+  /** Set in the constructor: V8 takes a field initialised to 0 for an int32, and deoptimises after 25 simulated days. */
   private timeMs: number;
   private index: DrawnRegions | undefined;
 
@@ -107,7 +104,7 @@ export class World {
   }
 
   /** Advances the time and updates PD's view. The view's clock is fixed, so silent stores' last heartbeats move back. */
-  hear(timeMs: number = this.timeMs): void {
+  receiveHeartbeats(timeMs: number = this.timeMs): void {
     this.timeMs = timeMs;
     for (const storeIndex of this.silentSinceMs.keys()) this.changed.add(storeIndex);
     if (this.changed.size > 0) this.view = this.viewNow();
@@ -144,7 +141,7 @@ export class World {
     const store = this.stores[storeIndex];
     if (store !== undefined) this.stores[storeIndex] = { ...store, ...part };
     this.changed.add(storeIndex);
-    this.hear();
+    this.receiveHeartbeats();
   }
 
   /** Fills the free space of a store's disk with foreign data, or frees it again. */
@@ -301,7 +298,7 @@ export class World {
   /** Updates PD's record of every store. */
   renewStores(): void {
     for (const storeIndex of this.stores.keys()) this.changed.add(storeIndex);
-    this.hear();
+    this.receiveHeartbeats();
   }
 
   /** Makes the stores' current holdings the baseline that corresponds to the counts of a dump. */
@@ -390,6 +387,11 @@ export class World {
     const { peers, usedBytes } = this.momentOf(storeIndex);
     const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(storeIndex));
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
-    return heardStore(store, held, this.sizeMib, { lastHeartbeatMs, peers, usedBytes, availableBytes });
+    return storeAfterHeartbeat(store, held, this.sizeMib, {
+      lastHeartbeatMs,
+      peers,
+      usedBytes,
+      availableBytes,
+    });
   }
 }

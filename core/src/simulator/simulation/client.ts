@@ -7,7 +7,7 @@ import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { pdLosses } from './pd-leader';
 import { unreportedRegions } from './recovery';
-import { givesUpMs, servedMs } from './retries';
+import { requestFailsAfterMs, servedMs } from './retries';
 import { nodesIn, silences } from './script/script';
 import { type SharePoint, shareCurve, thinned } from './shares';
 import type { Period, Stage } from './stage';
@@ -106,7 +106,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
 }
 
 function isEndured({ fromMs, toMs, timeoutMs = 0 }: Disturbance): boolean {
-  return toMs.mid - fromMs <= timeoutMs + givesUpMs;
+  return toMs.mid - fromMs <= timeoutMs + requestFailsAfterMs;
 }
 
 function belowFrom(points: readonly SharePoint[], limit: number): number {

@@ -26,7 +26,7 @@ export function fail(stage: Stage, failure: Failure): void {
     if (reportsMs > 0) queue.start(noticing(stage, fault, 'stuck', slowMs));
     queue.start(noticing(stage, fault, 'disconnected', reportsMs + silenceMs));
     queue.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
-    queue.start(givingUp(stage, fault.fromMs + reportsMs, () => isSettled(stage, fault), failure));
+    queue.start(awaitingDownStores(stage, fault.fromMs + reportsMs, () => isSettled(stage, fault), failure));
   }
   if (how.kind === 'clock') queue.start(wrongClock(stage, fault, how.byMs));
   for (const { node, place } of stores) {
@@ -67,7 +67,12 @@ function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], aft
  * Waits as long as PD waits for stores that are silent since `fromMs`, following setting changes, then starts the
  * repair.
  */
-export function* givingUp(stage: Stage, fromMs: number, isBack: () => boolean, failure?: Failure): Process {
+export function* awaitingDownStores(
+  stage: Stage,
+  fromMs: number,
+  isBack: () => boolean,
+  failure?: Failure,
+): Process {
   const { pd, world } = stage;
   while (!isBack()) {
     const waitsMs = patienceMs(pd.cluster);

@@ -6,7 +6,7 @@ import { mapProgress } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { withAnyRoom } from '../pd/any-room';
+import { withoutLowSpaceLimit } from '../pd/assumed-fill';
 import { areLeadersUneven, balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
 import type { Layout } from '../pd/layout/regions';
 import { Pace } from '../pd/pace';
@@ -54,7 +54,7 @@ export class Pd {
     const dice = randomStream(seed, 'choice');
     this.choose = (equals) => equals[equals.length <= 1 ? 0 : dice.below(equals.length)];
     this.pace = new Pace(cluster, layout.weight);
-    this.world = new World(withAnyRoom(cluster), layout, this.pace);
+    this.world = new World(withoutLowSpaceLimit(cluster), layout, this.pace);
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
       this.record(region, done, true),
     );
@@ -94,7 +94,7 @@ export class Pd {
   configure(cluster: Description): void {
     this.cluster = cluster;
     this.pace.configure(cluster);
-    this.world.configure(withAnyRoom(cluster));
+    this.world.configure(withoutLowSpaceLimit(cluster));
     this.reconsider();
   }
 
@@ -166,7 +166,7 @@ export class Pd {
     // Writes cause a few moves in every step, so rebalance the leaders only once they are uneven.
     if (isRepairing || (isBalancing && (this.settled === undefined || areLeadersUneven(world))))
       this.reconsiderLeaders();
-    if (isRepairing || isBalancing || pace.isUsedUp) return world.hear(endMs);
+    if (isRepairing || isBalancing || pace.isUsedUp) return world.receiveHeartbeats(endMs);
     // Nothing moved although no limit was reached, so more time would change nothing.
     patrol.giveUp();
     if (mayBalance) [this.areRegionsEven, this.hasNewStores] = [true, false];

@@ -18,7 +18,7 @@ export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
  * The time that a request waits before it returns an error: the budget of a read, which `tidb_backoff_weight` doubles
  * by default. Source: tikv/client-go, getMaxBackoff and DefBackOffWeight.
  */
-export const givesUpMs = 2 * backOff.budgetMs;
+export const requestFailsAfterMs = 2 * backOff.budgetMs;
 
 /** Returns the time until TiDB invalidates the leader in its Region cache. */
 function staleRouteMs(loss: Loss, { requests }: Description, random: RandomStream): number {

@@ -6,7 +6,7 @@
 import { type Layout, sampleSize } from '../pd/layout/regions';
 import type { Sample } from './curve';
 import type { Process } from './event-queue';
-import { fail, givingUp, heal } from './failures';
+import { awaitingDownStores, fail, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
 import { operating, progressOf } from './operations';
 import { Probes } from './probes';
@@ -84,7 +84,7 @@ export function* runningSimulation(
       untilMs = Math.min(untilMs, settledMs(stage) + quietMs);
       endMs = untilMs;
     }
-    world.hear(Math.min(nextMs, untilMs));
+    world.receiveHeartbeats(Math.min(nextMs, untilMs));
   }
   const isCutShort = world.nowMs >= untilMs && !isQuiet;
   stage.update();
@@ -128,7 +128,8 @@ function resumeDumped(stage: Stage, layout: Layout): void {
   if (layout.isDumped || stores.some(({ state }) => state === 'Offline'))
     pd.patrol.enlist(world.regions.map(({ id }) => id));
   const silences = stores.flatMap(({ store }) => (world.isUp(store.id) ? [] : [world.silentMs(store.id)]));
-  for (const silentMs of new Set(silences)) stage.queue.start(givingUp(stage, -silentMs, () => false));
+  for (const silentMs of new Set(silences))
+    stage.queue.start(awaitingDownStores(stage, -silentMs, () => false));
 }
 
 /** A progress value that never decreases. Each step of the script has an equal part. */

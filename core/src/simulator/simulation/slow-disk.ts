@@ -6,10 +6,10 @@ import {
   stepEvictSlowStore,
 } from '../../engines/placement/schedulers/evict-slow-store';
 import type { Node } from '../../model/description/nodes';
+import { healthyWriteMs } from './blocked-requests';
 import type { Process } from './event-queue';
 import { evicting } from './eviction';
 import type { Fault } from './faults';
-import { healthyWriteMs } from './hindrance';
 import type { Failure } from './script/script';
 import type { Stage } from './stage';
 

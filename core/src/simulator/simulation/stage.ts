@@ -18,10 +18,10 @@ import type { Limit } from '../pd/pace';
 import type { Done } from '../pd/patrol';
 import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';
+import { type BlockedRequests, blockedRequestsOf, noColumnsShare } from './blocked-requests';
 import { EventQueue, type Wait } from './event-queue';
 import { Faults } from './faults';
 import { Gaps } from './gaps';
-import { type Hindrance, hindranceOf, noColumnsShare } from './hindrance';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
 import { Replication } from './replication';
@@ -30,7 +30,7 @@ import { nodesIn, type Operation, type Script, type Step, silences } from './scr
 import { WriteSteps } from './writing';
 
 /** The state of the cluster from one change to the next. Answers are computed from these records after the simulation. */
-export interface Period extends Outage, Hindrance {
+export interface Period extends Outage, BlockedRequests {
   readonly tMs: number;
   /** The nodes of the cluster (`members`), and those of them that respond (`serving`). */
   readonly members: readonly Node[];
@@ -230,7 +230,7 @@ export class Stage {
         (sum, { emptied }) => Math.min(1, sum + emptied),
         outage.lost,
       ),
-      ...hindranceOf(pd, faults, serving, this.replication, this.writing?.full),
+      ...blockedRequestsOf(pd, faults, serving, this.replication, this.writing?.full),
     });
   }
 
@@ -251,7 +251,7 @@ export class Stage {
       // PD may consider the store up until it is disconnected, and operators that use it fail until then.
       else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
     }
-    world.hear();
+    world.receiveHeartbeats();
   }
 
   /** Returns the nodes whose disks are lost. A crash destroys the disk, unless the script brings the node back. */

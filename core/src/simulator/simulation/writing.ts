@@ -7,9 +7,9 @@ import type { Moment } from '../pd/moment';
 import type { World } from '../pd/world';
 import type { WriteRefusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
+import { blocksWrites } from './blocked-requests';
 import { Curve } from './curve';
 import type { Faults } from './faults';
-import { spoilsWrites } from './hindrance';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 import type { Replication } from './replication';
@@ -135,7 +135,7 @@ export class WriteSteps {
     if (this.isEvent || startsOrEnds || nowMs === untilMs) this.curve.pin({ tMs: nowMs, ...take() });
     else this.curve.offer(nowMs, take);
     [this.isStale, this.isEvent] = [false, false];
-    stage.world.hear();
+    stage.world.receiveHeartbeats();
   }
 
   /** Returns the series at the end of the simulation. If it must be thinned, the points at the script's events are kept. */
@@ -171,13 +171,12 @@ export class WriteSteps {
     const { stage } = this;
     const { pd, faults, replication } = stage;
     const scene = stage.periods.at(-1);
-    const hindered = new Map<number, WriteRefusal>();
+    const blocked = new Map<number, WriteRefusal>();
     const slowness = new Map<number, number>();
     for (const { failure, nodes } of faults.lasting) {
       const { how } = failure;
       for (const { place } of stage.storesOf(nodes)) {
-        if (spoilsWrites(failure))
-          hindered.set(place, how.kind === 'fullDisk' ? 'disk-space' : 'unavailable');
+        if (blocksWrites(failure)) blocked.set(place, how.kind === 'fullDisk' ? 'disk-space' : 'unavailable');
         else if (how.kind === 'slowDisk') slowness.set(place, how.factor);
       }
     }
@@ -186,7 +185,7 @@ export class WriteSteps {
       served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : 1 - scene.cutOff,
       serving: stage.periods.at(-1)?.serving ?? stage.script.start.nodes,
       isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
-      hindered,
+      blocked,
       blocks: replication && ((region, writing) => replication.blocks(region, writing)),
       slowness,
     };

@@ -152,7 +152,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     leads: perStore(({ leads }, storeIndex) => leads[storeIndex] ?? 0),
     copies: copiesOf(),
     cores,
-    pieces: pour(flows),
+    pieces: applyRatesToPieces(flows),
     top,
     topPlace: world.place(world.regions[(top?.piece.id ?? 0) - 1]?.leader?.storeId ?? 0),
   };
@@ -185,7 +185,7 @@ function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['top']>
   return hottest;
 }
 
-function pour(flows: readonly Flow[]): Piece[] {
+function applyRatesToPieces(flows: readonly Flow[]): Piece[] {
   const written: Piece[] = [];
   for (const { targets, rate, stream } of flows) {
     for (const { share, spread } of rate > 0 ? targets : []) {

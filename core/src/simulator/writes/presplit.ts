@@ -68,6 +68,6 @@ export function scatter(world: World, pace: Pace, choose: Choose, pieces: readon
       moves.push({ after, ...move, ...pace.move(move), size: world.sizeOf(id) });
     }
   }
-  world.hear();
+  world.receiveHeartbeats();
   return moves;
 }

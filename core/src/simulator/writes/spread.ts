@@ -7,7 +7,7 @@ import { everywhere } from './parts';
 import type { Piece, Range } from './pieces';
 
 /** The reason why a store that is up cannot write, by store index. */
-export type Hindered = ReadonlyMap<number, WriteRefusal>;
+export type BlockedStores = ReadonlyMap<number, WriteRefusal>;
 
 export type WriteRefusal = 'disk-space' | 'unavailable';
 
@@ -15,7 +15,7 @@ export type WriteRefusal = 'disk-space' | 'unavailable';
 export type Blocks = ((region: Region, writing: readonly number[]) => boolean) | undefined;
 
 export interface Obstacles {
-  readonly hindered: Hindered;
+  readonly blocked: BlockedStores;
   readonly blocks: Blocks;
 }
 
@@ -40,7 +40,7 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
   const pieces: Piece[] = [];
   const shares: number[] = [];
   const isWhole =
-    obstacles.hindered.size === 0 && (obstacles.blocks === undefined || !world.alive.includes(0));
+    obstacles.blocked.size === 0 && (obstacles.blocks === undefined || !world.alive.includes(0));
   let [all, open, full, top] = [0, 0, 0, 0];
   let topPiece: Piece | undefined;
   for (const piece of range.pieces) {
@@ -78,14 +78,14 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
 }
 
 /** Returns why a Region refuses writes, if it does. Any majority of voters suffices, since a blocked leader hands over. */
-function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles): WriteRefusal | undefined {
+function refusalOf(world: World, region: Region, { blocked, blocks }: Obstacles): WriteRefusal | undefined {
   const writing: number[] = [];
   let [voters, hasFull] = [0, false];
   for (const peer of region.peers) {
     if (isLearner(peer)) continue;
     voters++;
     if (!world.isUp(peer.storeId)) continue;
-    const cause = hindered.get(world.place(peer.storeId));
+    const cause = blocked.get(world.place(peer.storeId));
     if (cause === undefined) writing.push(peer.storeId);
     hasFull ||= cause === 'disk-space';
   }

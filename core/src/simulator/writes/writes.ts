@@ -7,9 +7,9 @@ import type { Node } from '../../model/description/nodes';
 import type { Layout } from '../pd/layout/regions';
 import type { Move, Pace } from '../pd/pace';
 import type { World } from '../pd/world';
+import { assignRegions } from './assign-regions';
 import { Absences } from './catch-up';
 import { Costs } from './costs';
-import { dealRegions } from './deal';
 import { Disk } from './disk';
 import { type Flows, flowsOf } from './flows';
 import { Garbage } from './garbage';
@@ -18,7 +18,7 @@ import { Merges } from './merges';
 import { partsOf } from './parts';
 import { Pieces } from './pieces';
 import { WriteRecord } from './record';
-import type { Blocks, Hindered } from './spread';
+import type { BlockedStores, Blocks } from './spread';
 import { type Load, loadStreams, noReads, planStreams } from './streams';
 
 export interface Writing {
@@ -40,7 +40,7 @@ export interface Conditions {
   /** True if PD can allocate ids for splits, and can merge. */
   readonly isPdWorking: boolean;
   /** By store index: the stores that a failure stops from writing, and the factors by which other disks are slowed. */
-  readonly hindered: Hindered;
+  readonly blocked: BlockedStores;
   readonly slowness: ReadonlyMap<number, number>;
   readonly blocks: Blocks;
 }
@@ -89,7 +89,7 @@ export class Writes {
       diskPerByte: costs.diskPerByte,
       copyBytes,
     });
-    dealRegions(world, layout, this.pieces, randomStream(seed, 'tables'));
+    assignRegions(world, layout, this.pieces, randomStream(seed, 'tables'));
     const [rows] = writing.sharded ? this.pieces.rangesOf(writing.sharded.table) : [];
     for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
     this.pieces.publish();
@@ -215,10 +215,10 @@ export class Writes {
     const streams = [...plan.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
     const leaders = sum(disks.map(({ place }) => world.leadersOn(place)));
     const readsOf = (storeIndex: number) => world.leadersOn(storeIndex) / (leaders || 1);
-    const hindered = new Map(conditions.hindered);
+    const blocked = new Map(conditions.blocked);
     for (const disk of disks) {
       disk.load(slowness.get(disk.place) ?? 1, plan.reads.diskBytesPerSecond * readsOf(disk.place));
-      if (disk.isFull) hindered.set(disk.place, 'disk-space');
+      if (disk.isFull) blocked.set(disk.place, 'disk-space');
     }
     for (const piece of this.flows?.pieces ?? []) {
       piece.inserts = 0;
@@ -230,7 +230,7 @@ export class Writes {
       reads: plan.reads,
       readShare: readsOf,
       neighbours: (storeIndex) => disks[storeIndex]?.neighbours ?? 1,
-      hindered,
+      blocked,
       blocks: conditions.blocks,
       cores: (storeIndex) => {
         const cores = disks[storeIndex]?.cores ?? Number.POSITIVE_INFINITY;

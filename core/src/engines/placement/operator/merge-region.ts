@@ -21,7 +21,7 @@ export function createMergeRegion(order: Order, target: Region): MergeResult {
   const merge = { type: 'MergeRegion', fromRegion: region.id, toRegion: target.id } as const;
   let steps: readonly Step[] = [];
   let all = kinds;
-  if (!standsAlike(region, target)) {
+  if (!hasSamePlacement(region, target)) {
     const peers = target.peers.map((peer) => ({ ...peer, id: 0 }));
     const moved = buildOperator(view, region, {
       description,
@@ -40,7 +40,7 @@ export function createMergeRegion(order: Order, target: Region): MergeResult {
 }
 
 /** Returns true if two Regions have peers of the same kind on the same stores. */
-function standsAlike(a: Region, b: Region): boolean {
+function hasSamePlacement(a: Region, b: Region): boolean {
   return (
     a.peers.length === b.peers.length &&
     a.peers.every((peer) => {

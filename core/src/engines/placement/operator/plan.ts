@@ -19,7 +19,7 @@ export interface Plan {
   readonly witness?: Peer;
 }
 
-type Deed = Omit<Plan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
+type PeerChanges = Omit<Plan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
 const anyLeader = { leaderBeforeAdd: 0, leaderBeforeRemove: 0 } as const;
 
 /**
@@ -65,7 +65,7 @@ function* replacements(work: Work): Generator<Plan> {
 }
 
 /** Yields a plan for each allowed pair of leaders: one during the addition, and one that outlasts the removal. */
-function* withLeaders(work: Work, deed: Deed): Generator<Plan> {
+function* withLeaders(work: Work, deed: PeerChanges): Generator<Plan> {
   const removed = deed.remove?.storeId;
   const present = leaders(work);
   const stay = present.filter((id) => id !== removed);

@@ -13,7 +13,7 @@ import type { Region } from '../model/region';
 import type { Store } from '../model/store';
 import { createTransferLeader } from '../operator/build';
 import type { Balance } from '../score/tolerance';
-import { orderScore, selectEnds, Worth } from './balance';
+import { MoveEvaluator, orderScore, selectEnds } from './balance';
 import { CandidateStores } from './candidate-stores';
 import { followerStores, type Scheduling, searchOn, tiers } from './scheduling';
 
@@ -33,11 +33,11 @@ export function balanceLeader(asked: Scheduling, batch: number): readonly Operat
   const ends = selectEnds(view, storeFilters, name);
   // Older versions also take leaders from stores that fail the source filters.
   const movable = view.profile.balanceLeaderChecksSourceOfInward ? ends : { ...ends, sources: view.stores };
-  const worth = new Worth(scheduling, balance, movable);
-  if (!worth.ofAny()) return [];
+  const evaluator = new MoveEvaluator(scheduling, balance, movable);
+  if (!evaluator.canImprove()) return [];
   const sources = new CandidateStores(ends.sources, 'descending', score);
   const targets = new CandidateStores([...ends.targets], 'ascending', score);
-  const round: Round = { scheduling, balance, used: new Set<number>(), lists: [sources, targets], worth };
+  const round: Round = { scheduling, balance, used: new Set<number>(), lists: [sources, targets], evaluator };
   const made: Operator[] = [];
   const take = (list: CandidateStores, find: (round: Round, store: Store) => Operator | undefined) => {
     const store = list.current;
@@ -61,30 +61,30 @@ interface Round {
   readonly used: Set<number>;
   /** The source stores and the target stores. */
   readonly lists: readonly [CandidateStores, CandidateStores];
-  readonly worth: Worth;
+  readonly evaluator: MoveEvaluator;
 }
 
 /** Adds an operator's influence to the round, and sorts the affected stores again. */
-function note({ scheduling, used, lists, worth }: Round, operator: Operator): void {
+function note({ scheduling, used, lists, evaluator }: Round, operator: Operator): void {
   const region = scheduling.regions.region(operator.regionId);
   const moved: number[] = [];
   for (const step of operator.steps)
     if (step.type === 'TransferLeader') moved.push(step.fromStore, step.toStore);
   const stores = mapped(moved, (id) => scheduling.view.store(id)).filter((store) => store !== undefined);
   const positions = mapped(lists, (list) => list.positionsOf(stores));
-  if (region !== undefined) worth.forget(scheduling.influence.add(operator, region));
+  if (region !== undefined) evaluator.forget(scheduling.influence.add(operator, region));
   used.add(operator.regionId);
   for (const [at, list] of lists.entries()) list.resort(stores, positions[at] ?? []);
 }
 
 /** Transfers a leader from `source` to the follower's store with the lowest score, if that improves the balance. */
 function transferOut(round: Round, source: Store): Operator | undefined {
-  const { scheduling, balance, worth } = round;
-  if (!worth.ofGiving(source, round.lists[1].current)) return undefined;
+  const { scheduling, balance, evaluator } = round;
+  if (!evaluator.canImproveFrom(source, round.lists[1].current)) return undefined;
   const { view } = scheduling;
   return searchOn(scheduling, source.id, 'leader', (region) => {
     // Check the scores first: they reject most Regions and cost far less than the filters.
-    const worthy = followerStores(view, region).filter((target) => worth.ofMove(source, target));
+    const worthy = followerStores(view, region).filter((target) => evaluator.improves(source, target));
     if (worthy.length === 0 || !isMovable(round, region)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
     const targets = selectStores(view, worthy, filters, 'target', name);
@@ -97,12 +97,12 @@ function transferOut(round: Round, source: Store): Operator | undefined {
 }
 
 function transferIn(round: Round, target: Store): Operator | undefined {
-  const { scheduling, worth } = round;
-  if (!worth.ofTaking(target, round.lists[0].current)) return undefined;
+  const { scheduling, evaluator } = round;
+  if (!evaluator.canImproveTo(target, round.lists[0].current)) return undefined;
   const { view } = scheduling;
   return searchOn(scheduling, target.id, 'follower', (region) => {
     const source = region.leader === null ? undefined : view.store(region.leader.storeId);
-    if (source === undefined || !worth.ofMove(source, target) || !isMovable(round, region)) return [];
+    if (source === undefined || !evaluator.improves(source, target) || !isMovable(round, region)) return [];
     const checksSource = view.profile.balanceLeaderChecksSourceOfInward;
     if (checksSource && !passes(view, storeFilters, 'source', source, name)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];

@@ -22,7 +22,7 @@ import { peerOnStore, type Region } from '../model/region';
 import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
 import type { Balance } from '../score/tolerance';
-import { orderScore, selectEnds, Worth } from './balance';
+import { MoveEvaluator, orderScore, selectEnds } from './balance';
 import type { PeerClass } from './region-index';
 import { equalsOf, type Scheduling, type Scored, searchOn } from './scheduling';
 
@@ -35,7 +35,7 @@ const classes: readonly PeerClass[] = ['pending', 'follower', 'leader', 'learner
 
 interface Round {
   readonly scheduling: Scheduling;
-  readonly worth: Worth;
+  readonly evaluator: MoveEvaluator;
   /** The untried sources in groups of equal score, the emptiest first. */
   readonly byFill: readonly (readonly Store[])[];
   readonly targets: ReadonlySet<Store>;
@@ -49,14 +49,14 @@ export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
 
 /** Runs several rounds on one view. Between rounds, only the stores of the last operator are scored again. */
 export class RegionBalancer {
-  private readonly worth: Worth;
+  private readonly evaluator: MoveEvaluator;
   private readonly targets: ReadonlySet<Store>;
   /** The sources, the emptiest first. */
   private readonly scored: Scored<Store>[];
 
   constructor(private readonly scheduling: Scheduling) {
     const ends = selectEnds(scheduling.view, storeFilters, name);
-    this.worth = new Worth(scheduling, balance, ends);
+    this.evaluator = new MoveEvaluator(scheduling, balance, ends);
     this.targets = ends.targets;
     this.scored = mapped(ends.sources, (item) => ({ item, score: orderScore(scheduling, balance, item) }));
     this.sort();
@@ -64,13 +64,14 @@ export class RegionBalancer {
 
   /** Returns the operator of one round. Targets must also pass the source filters; the emptiest store is never a source. */
   next(): Operator | undefined {
-    const { scheduling, worth, targets, scored } = this;
+    const { scheduling, evaluator, targets, scored } = this;
     const { choose, fruitless } = scheduling;
     const emptiest = scored.find(({ item }) => targets.has(item))?.item;
     const first = scored.at(-1)?.item;
-    if (first === undefined || !(worth.ofGiving(first, emptiest) || worth.ofAny())) return undefined;
+    if (first === undefined || !(evaluator.canImproveFrom(first, emptiest) || evaluator.canImprove()))
+      return undefined;
     const byFill = equalsOf(scored);
-    const round = { scheduling, worth, byFill, targets };
+    const round = { scheduling, evaluator, byFill, targets };
     for (let left = scored.length; left > 1; left--) {
       if (byFill.at(-1)?.length === 0) byFill.pop();
       const fullest = byFill.at(-1) ?? [];
@@ -78,7 +79,7 @@ export class RegionBalancer {
       if (source === undefined) break;
       if (fullest.length === 1) fullest.pop();
       else fullest.splice(fullest.indexOf(source), 1);
-      if (fruitless?.has(source.id) || !worth.ofGiving(source, emptiest)) continue;
+      if (fruitless?.has(source.id) || !evaluator.canImproveFrom(source, emptiest)) continue;
       const operator = moveFrom(round, source);
       if (operator !== undefined) return operator;
       fruitless?.add(source.id);
@@ -90,7 +91,7 @@ export class RegionBalancer {
   note(operator: Operator, region: Region): void {
     const { scheduling } = this;
     const ids = scheduling.influence.add(operator, region);
-    this.worth.forget(ids);
+    this.evaluator.forget(ids);
     for (const one of this.scored)
       if (ids.has(one.item.id)) one.score = orderScore(scheduling, balance, one.item);
     this.sort();
@@ -125,9 +126,9 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
 }
 
 /** Returns the targets that improve the balance for any Region of `source`, in groups of equal score, emptiest first. */
-function worthyTargets({ worth, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
+function worthyTargets({ evaluator, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
   const groups: Store[][] = [];
-  const isWorthy = (target: Store) => worth.ofMove(source, target) && targets.has(target);
+  const isWorthy = (target: Store) => evaluator.improves(source, target) && targets.has(target);
   for (const group of byFill) if (group.some(isWorthy)) groups.push(group.filter(isWorthy));
   return groups;
 }

@@ -41,7 +41,7 @@ function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: strin
 }
 
 /** Decides whether moves improve the balance, with cached scores. Call `forget` after the influence changes. */
-export class Worth {
+export class MoveEvaluator {
   private readonly tolerance: number;
   /** The cached score of each store after giving up (`giving`) or receiving (`taking`) one move, by store id. */
   private readonly giving: (number | undefined)[] = [];
@@ -68,12 +68,12 @@ export class Worth {
     [this.leastTaking, this.mostGiving] = [undefined, undefined];
   }
 
-  ofMove(source: Store, target: Store): boolean {
+  improves(source: Store, target: Store): boolean {
     return this.scoreOf(source, -1) > this.scoreOf(target, 1);
   }
 
   /** Returns true if any move could improve the balance. If not, the caller can skip all stores. */
-  ofAny(): boolean {
+  canImprove(): boolean {
     return this.most() > this.least();
   }
 
@@ -81,14 +81,14 @@ export class Worth {
    * Returns true if a move from `source` could improve the balance. If not, the caller can skip its Regions. Tries
    * the `likely` target first, to avoid scoring all targets.
    */
-  ofGiving(source: Store, likely: Store | undefined): boolean {
-    const isLikely = likely !== undefined && this.ofMove(source, likely);
+  canImproveFrom(source: Store, likely: Store | undefined): boolean {
+    const isLikely = likely !== undefined && this.improves(source, likely);
     return isLikely || this.scoreOf(source, -1) > this.least();
   }
 
   /** Returns true if a move to `target` could improve the balance. Tries the `likely` source first. */
-  ofTaking(target: Store, likely: Store | undefined): boolean {
-    const isLikely = likely !== undefined && this.ofMove(likely, target);
+  canImproveTo(target: Store, likely: Store | undefined): boolean {
+    const isLikely = likely !== undefined && this.improves(likely, target);
     return isLikely || this.most() > this.scoreOf(target, 1);
   }
 

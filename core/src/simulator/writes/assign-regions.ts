@@ -13,7 +13,7 @@ import type { Content, Pieces, Range } from './pieces';
  * The rest of a table is spread evenly over the leaders' stores, so that a small sample does not make a store look
  * busy.
  */
-export function dealRegions(world: World, layout: Layout, pieces: Pieces, random: RandomStream): void {
+export function assignRegions(world: World, layout: Layout, pieces: Pieces, random: RandomStream): void {
   const byClass = groupBy(layout.regions, ({ id }) => layout.classes[id - 1] ?? 0);
   for (const [dataClass, ranges] of groupBy(pieces.ranges, ({ part }) => part.dataClass)) {
     const all = (byClass.get(dataClass) ?? layout.regions)

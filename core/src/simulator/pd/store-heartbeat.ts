@@ -12,7 +12,7 @@ interface Heartbeat {
 }
 
 /** Returns the store with updated figures. `sizeMib` is the size of a simulated Region of the usual size. */
-export function heardStore(
+export function storeAfterHeartbeat(
   store: Store,
   held: Held,
   sizeMib: number,

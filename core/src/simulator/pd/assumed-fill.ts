@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import type { Moment } from './moment';
 
 /** Returns the cluster with PD's low-space limit lifted if the amount of data is only assumed. */
-export function withAnyRoom(cluster: Description): Description {
+export function withoutLowSpaceLimit(cluster: Description): Description {
   const { data, view } = cluster;
   if (!data.isAssumed) return cluster;
   const schedule = { ...view.config.schedule, lowSpaceRatio: 1 };
@@ -19,7 +19,7 @@ export function withAnyRoom(cluster: Description): Description {
  * in proportion to the data. Returns undefined if the amount of data is known or no disk grows. `before` and `after`
  * are indexed by store.
  */
-export function roomUpTo(
+export function highestSafeFill(
   { data, view }: Description,
   before: readonly Moment[],
   after: readonly Moment[],

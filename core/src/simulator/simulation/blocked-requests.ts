@@ -10,7 +10,7 @@ import type { Replication } from './replication';
 import type { Failure } from './script/script';
 
 /** Shares of all requests, 0..1. */
-export interface Hindrance {
+export interface BlockedRequests {
   /** Requests whose TiDB server cannot reach the leader or PD. */
   readonly cutOff: number;
   /** Writes whose leader, or whose majority, has a full or very slow disk. */
@@ -26,20 +26,20 @@ export const healthyWriteMs = 5;
 const patienceMs = 1000;
 
 /** Returns true if a failure leaves its stores up but unable to write. */
-export function spoilsWrites({ how }: Failure): boolean {
+export function blocksWrites({ how }: Failure): boolean {
   return how.kind === 'fullDisk' || (how.kind === 'slowDisk' && how.factor * healthyWriteMs >= patienceMs);
 }
 
 /** Returns the blocked requests, assuming that requests spread evenly over the Regions and the TiDB servers in `serving`. */
-export function hindranceOf(
+export function blockedRequestsOf(
   { world, cluster }: Pd,
   faults: Faults,
   serving: readonly Node[],
   replication: Replication | undefined,
   full: Iterable<Node> = [],
-): Hindrance {
+): BlockedRequests {
   const { writeShare } = cluster.requests;
-  const bad = new Set([...faults.nodesWith(spoilsWrites), ...full]);
+  const bad = new Set([...faults.nodesWith(blocksWrites), ...full]);
   // A store that a dump shows as full has given its leaders away, and accepts entries again once it has room.
   const dumped = new Set(fullStores(cluster));
   const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, place) =>
