@@ -6,7 +6,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { Violation } from '../rules/rule';
 import { toFinding } from '../rules/run';
 import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rules/tiup/cross-cluster';
-import { type Known, knownOf, neighbours } from '../workspace/coexisting';
+import { clustersSharingMachines, type Known, knownOf } from '../workspace/coexisting';
 
 /**
  * Returns at most one finding for each cluster that clashes with an earlier one. TiUP refuses a deployment only if it
@@ -22,7 +22,7 @@ export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
   const onMachine = new Map<string, Known[]>();
   const findings: Finding[] = [];
   for (const one of known) {
-    const found = firstClash(one, neighbours(one, onMachine));
+    const found = firstClash(one, clustersSharingMachines(one, onMachine));
     if (found !== undefined) findings.push(found);
     for (const machine of one.machines) append(onMachine, machine, one);
   }

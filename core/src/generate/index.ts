@@ -32,5 +32,11 @@ export { confirmedZones, type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export { answerForm } from './plan/form';
+export {
+  nodeKeys,
+  type Wanted,
+  type WhatIfKey,
+  whatIfKeys,
+  workloadKeys,
+} from './what-if/control-definition';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';
-export { nodeKeys, type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

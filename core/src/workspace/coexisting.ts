@@ -25,7 +25,10 @@ export const knownOf = remembered((cluster: Cluster): Known => {
 });
 
 /** Returns the clusters in `onMachine` that share a machine with `one` and are not another version of it. */
-export function neighbours(one: Known, onMachine: ReadonlyMap<string, readonly Known[]>): Set<Known> {
+export function clustersSharingMachines(
+  one: Known,
+  onMachine: ReadonlyMap<string, readonly Known[]>,
+): Set<Known> {
   const found = new Set([...one.machines].flatMap((machine) => onMachine.get(machine) ?? []));
   for (const other of found) if (isVariant(one, other)) found.delete(other);
   return found;
@@ -52,7 +55,7 @@ export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, r
     known.flatMap((one) => {
       const others: Known[] = [];
       // Of several versions of a neighbouring cluster, only one can run.
-      for (const other of neighbours(one, onMachine))
+      for (const other of clustersSharingMachines(one, onMachine))
         if (![one, ...others].some((kept) => clash(kept, other))) others.push(other);
       return others.length === 0 ? [] : [[one.cluster, others.map(({ cluster }) => cluster)]];
     }),

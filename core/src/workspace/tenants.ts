@@ -14,10 +14,10 @@ import { type PlannedClusters, plannedBy } from './plans';
 /** Adds to each cluster with a plan the cores and the memory that other clusters use on its machines. */
 export function withTenants(planned: PlannedClusters): PlannedClusters {
   if (planned.plans.size === 0) return planned;
-  const neighbours = coexisting(planned.clusters);
+  const coexistingClusters = coexisting(planned.clusters);
   const plans = new Map(planned.plans);
   const clusters = planned.clusters.map((cluster) => {
-    const [others, plan] = [neighbours.get(cluster), planned.plans.get(cluster)];
+    const [others, plan] = [coexistingClusters.get(cluster), planned.plans.get(cluster)];
     if (others === undefined || plan === undefined) return cluster;
     // The machines are the same, so this plan also gives the hardware of a cluster that has no plan.
     const taken = others.flatMap((other) =>

@@ -10,7 +10,7 @@ import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
-import { patienceMs } from '../../model/description/patience';
+import { repairDelayMs } from '../../model/description/repair-delay';
 import { openIsolationMessage } from '../../model/description/unknown-labels';
 import type { Healing } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
@@ -126,7 +126,7 @@ function repairOf(model: SurvivalModel, hit: Hit): Repair {
   const parts = model.parts.filter(({ votes }) => votes);
   const gone = noTargets(model, parts, hit);
   const repairs = parts.map((part) => repairOfRule(model, part, gone));
-  const after = printDuration(patienceMs(model.cluster));
+  const after = printDuration(repairDelayMs(model.cluster));
   const copies = repairs.reduce((sum, repair) => sum + repair.copies, 0);
   const rank = ({ outcome }: Repair) => outcomes.indexOf(outcome);
   const worst = repairs.reduce((worse, repair) => (rank(repair) < rank(worse) ? repair : worse), {
@@ -184,7 +184,7 @@ function repairOfRule(
   const hit = hitOf(tree, gone);
   const survivors = survivorsOf(tree, tree.root, hit);
   const copies = Math.min(replicas, survivors.room);
-  const args = { after: printDuration(patienceMs(model.cluster)), replicas, copies };
+  const args = { after: printDuration(repairDelayMs(model.cluster)), replicas, copies };
   const level = rule.isolationLevel;
   const isolation = { ...args, level, left: survivors.room };
   if (copies < replicas && survivors.stores >= replicas) {

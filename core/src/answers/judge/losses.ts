@@ -12,7 +12,7 @@ import {
   type FailureLevel,
   toFailureDomain,
 } from '../../model/description/failures/levels';
-import { whereabouts } from '../../model/description/failures/whereabouts';
+import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
@@ -146,7 +146,7 @@ export function afterNamedLoss(
   domains: readonly FailedDomain[],
 ): AfterLoss | undefined {
   const models = modelsToJudge(cluster, 'sample');
-  const where = whereabouts(cluster.nodes);
+  const where = nodesByRole(cluster.nodes);
   const failed = domains.map((domain) => toFailureDomain(where, domain));
   return models && afterLoss(models, failed);
 }

@@ -17,7 +17,7 @@ import {
   failureLevels,
   membersAmong,
 } from '../../model/description/failures/levels';
-import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
+import { type NodesByRole, nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { DescribedStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { Refill, usualLayout } from '../../simulator/pd/refill';
@@ -45,7 +45,7 @@ interface SharedModel extends StoresByState {
   readonly cluster: Description;
   /** The nodes that have already failed, apart from the TiKV stores, which are in `down`. */
   readonly gone: FailureDomain;
-  readonly where: Whereabouts;
+  readonly where: NodesByRole;
   readonly levels: readonly FailureLevel[];
   /** True if the stores' labels come from Kubernetes Nodes and are unknown, so that any placement is possible. */
   readonly labelsUnknown: boolean;
@@ -119,7 +119,7 @@ function modelsOf(cluster: Description, down: readonly FailedDomain[]): Survival
 
 function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): SharedModel {
   const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
-  const where = whereabouts(cluster.nodes);
+  const where = nodesByRole(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const { silent, leaving } = absentNodes(cluster);
   const members = membersAmong(where, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);

@@ -14,7 +14,7 @@ import { usualLoad } from '../../model/capacity/serving-load';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
-import type { Whereabouts } from '../../model/description/failures/whereabouts';
+import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
 import { fullStores } from '../../model/description/store-disks';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
@@ -121,7 +121,7 @@ export function isTorn(mark: string, machine: number): boolean {
 
 /** Returns each store's mark. Marks differ for a torn machine, another state, an unknown location or another sign. */
 export function marksOf(
-  { stores }: Whereabouts,
+  { stores }: NodesByRole,
   levels: readonly FailureLevel[],
   torn: readonly (readonly number[])[],
   { down, leaving }: StoresByState,
@@ -147,7 +147,7 @@ export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] 
  * Returns the signs of all members. A large node differs from a small one, and a node that is down cannot fail again.
  * Data under other rules takes room on the stores that those rules match, so the matching rules count too.
  */
-export function memberSigns(where: Whereabouts, cluster: Description, gone: FailureDomain): MemberSigns {
+export function memberSigns(where: NodesByRole, cluster: Description, gone: FailureDomain): MemberSigns {
   const groups = usualLoad(cluster).length > 0 ? fleetWithOtherBytes(cluster).groups : [];
   const hardware = new Map(
     groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),

@@ -2,7 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import { patienceMs } from '../../model/description/patience';
+import { repairDelayMs } from '../../model/description/repair-delay';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import { shellWord } from '../actions/shell';
@@ -87,6 +87,6 @@ function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
 function hindsightOf({ cluster, stage, worst, healsMs }: Ending): Pick<Trouble, 'away' | 'together'> {
   if (healsMs === undefined) return {};
   const stores = nodesIn(worst.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
-  const away = { forMs: stage.faults.longestMs, downMs: patienceMs(cluster) };
+  const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(cluster) };
   return { together: worst.noQuorum > 0 ? stores : [], ...(stage.ledger.made.length > 0 ? { away } : {}) };
 }

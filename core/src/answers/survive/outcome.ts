@@ -9,7 +9,7 @@ import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-obj
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
-import { whereabouts } from '../../model/description/failures/whereabouts';
+import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import { arePodsApart } from '../../model/description/pods-apart';
 import { levelName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -192,7 +192,7 @@ function doubts(
   { quorums }: AfterLoss,
   level: string,
 ): Message[] {
-  const where = whereabouts(nodes);
+  const where = nodesByRole(nodes);
   const likely = (condition: Message) => message(messages.likely, { level, condition });
   const spread = (role: 'tidb' | 'tiproxy') => message(messages.spread, { level, role: roleName(role) });
   if (cause === 'offline' && quorums.onlyIf !== undefined) return [likely(quorums.onlyIf)];

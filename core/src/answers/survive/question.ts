@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/failures/levels';
-import { whereabouts } from '../../model/description/failures/whereabouts';
+import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import { arePodsApart } from '../../model/description/pods-apart';
 import { isBucket } from '../../model/results/bucket';
 import { levelWord } from '../../model/results/names';
@@ -56,7 +56,7 @@ export function safetyQuestion(
 
 /** Returns the levels that a request may name. If two have the same name, the first is used. */
 function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
-  const where = whereabouts(cluster.nodes);
+  const where = nodesByRole(cluster.nodes);
   const levels = failureLevels(cluster.levels, where);
   const { domains: machines = [], ofPods = false } = levels.find(({ isMachine }) => isMachine) ?? {};
   const mayShareNodes = ofPods && !arePodsApart(cluster);

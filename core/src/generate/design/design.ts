@@ -37,7 +37,7 @@ import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './outcome';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
-import { flawsOf, unwantedFlaws, wantedGrade } from './recommend/grades';
+import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
 import { smallLayouts } from './small-layouts';
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
@@ -132,7 +132,7 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
   const { horizon } = wish.options;
   const share = Math.max(holdsOf(cheapest.cluster, horizon), holdsOf(best.cluster, horizon));
-  const grade = flawsOf(wish, best).length === 0 ? wantedGrade(wish) : 'tests';
+  const grade = gradeProblemsOf(wish, best).length === 0 ? wantedGrade(wish) : 'tests';
   function* withCopies(own: Wish, copies: number): Steps<Found | undefined> {
     return (yield* lasting({ ...own, grade }, cheapest, share, (one) => designNewCluster(one, [copies])))
       .found;
@@ -189,7 +189,7 @@ function* answer(task: Task): Steps<Designed> {
 /** Returns changes to the wish that make a sound design possible. `attempt` is the search without these changes. */
 function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt): Steps<Message[]> {
   const strict = (own: Wish, tried: Attempt): Attempt => {
-    const [flaw] = tried.found ? unwantedFlaws(own, tried.found) : [];
+    const [flaw] = tried.found ? unacceptedGradeProblems(own, tried.found) : [];
     return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
   };
   // The lowest sufficient budget is that of a design that may trade TiDB servers for stores.
@@ -294,7 +294,7 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: Found): 
     ...design,
     holds: holdsOf(cluster, horizon),
     shortages: shortagesOf(cluster, horizon),
-    isForProduction: flawsOf(wish, found).length === 0,
+    isForProduction: gradeProblemsOf(wish, found).length === 0,
     risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],
     runsOut: runsOutOf(cluster, horizon),
     purchases: yield* purchasesOf(wish, found, search),

@@ -15,7 +15,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type Found } from './attempt';
 import { largerRegions } from './pd-limit';
-import { flawsOf, unwantedFlaws } from './recommend/grades';
+import { gradeProblemsOf, unacceptedGradeProblems } from './recommend/grades';
 import type { Wish } from './wish';
 
 const messages = {
@@ -47,7 +47,7 @@ export function risksOf(wish: Wish, found: Found): Message[] {
   const holds = holdsOf(found.cluster, horizon);
   const shortages = holds < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
   return [
-    ...unwantedFlaws(wish, found).map(({ reason }) => reason),
+    ...unacceptedGradeProblems(wish, found).map(({ reason }) => reason),
     ...shortages.map(({ component, resource }) =>
       message(messages.short, {
         share: printLikelihood(holds),
@@ -94,14 +94,14 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   const holds = holdsOf(cluster, horizon);
   const tight = message(messages.tight, { share: printLikelihood(holds), horizon });
   const unfit =
-    unwantedFlaws(wish, found).length > 0
+    unacceptedGradeProblems(wish, found).length > 0
       ? [message(messages.unfit)]
       : [
           ...headlines.map((headline) => message(messages.forTests, { headline })),
           message(messages.testMachines),
         ];
   const soundness = [
-    { what: 'production', trouble: warning(flawsOf(wish, found).length > 0, ...unfit) },
+    { what: 'production', trouble: warning(gradeProblemsOf(wish, found).length > 0, ...unfit) },
     { what: 'lasts', trouble: warning(holds < recommendedShare, tight) },
   ];
   const checks = [

@@ -27,13 +27,13 @@ export function withPlaces(
   const unnamed = [...(regions.size > 1 ? ['region'] : []), 'zone']
     .filter((short) => !keys.includes(short))
     .flatMap((short) => wellKnown[short] ?? []);
-  const neighbours = groupBy(nodes, ({ machine }) => machine);
+  const byMachine = groupBy(nodes, ({ machine }) => machine);
   return nodes.map((node) => {
     const { machine, labels = {} } = node;
     if (machine === undefined) return node;
     const ofNode: Labels = { [nodeKey]: machine, ...machines.get(machine) };
     const beside = (key: string) =>
-      neighbours.get(machine)?.find((other) => other.labels?.[key])?.labels?.[key];
+      byMachine.get(machine)?.find((other) => other.labels?.[key])?.labels?.[key];
     const pairs = [...keys, ...unnamed].flatMap((key) => {
       const value = labels[key] ?? beside(key) ?? ofNode[key] ?? ofNode[wellKnown[key] ?? key];
       return typeof value === 'string' && value !== '' ? [[key, value] as const] : [];

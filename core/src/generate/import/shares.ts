@@ -29,13 +29,13 @@ function seesAllCores({ cores, physicalCores }: ImportedNode): boolean {
  * Returns the machine that these processes run on. If all of them are limited, its cores are known only if the limits
  * add up to more than the machine can have.
  */
-export function machineOf(neighbours: readonly ImportedNode[]): Amounts {
+export function machineOf(processes: readonly ImportedNode[]): Amounts {
   const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
-  const threads = 2 * most(neighbours.map(({ physicalCores }) => physicalCores));
-  const isOverbooked = sum(neighbours.map(({ cores = 0 }) => cores)) > threads;
+  const threads = 2 * most(processes.map(({ physicalCores }) => physicalCores));
+  const isOverbooked = sum(processes.map(({ cores = 0 }) => cores)) > threads;
   const cores =
-    most(neighbours.filter(seesAllCores).map((node) => node.cores)) || (isOverbooked ? threads : 0);
-  const memoryBytes = most(neighbours.map((node) => node.memoryBytes));
+    most(processes.filter(seesAllCores).map((node) => node.cores)) || (isOverbooked ? threads : 0);
+  const memoryBytes = most(processes.map((node) => node.memoryBytes));
   return { ...(cores > 0 && { cores }), ...(memoryBytes > 0 && { memoryBytes }) };
 }
 

@@ -30,8 +30,8 @@ export function tiupFile(found: Found, language: Language): string {
   const byRole = groupBy(listed, ({ component }) => component);
   const { exporters, ofNode } = writtenPorts(listed, found.exporterPorts);
 
-  const neighbours = groupBy(listed, hostOf);
-  const shareOn = (node: ImportedNode) => shareOf(node, machineOf(neighbours.get(hostOf(node)) ?? []));
+  const byHost = groupBy(listed, hostOf);
+  const shareOn = (node: ImportedNode) => shareOf(node, machineOf(byHost.get(hostOf(node)) ?? []));
   const settings = Object.entries(replicationOf(found)).map(
     ([key, value]) => `    replication.${key}: ${flowText(value)}`,
   );

@@ -24,9 +24,9 @@ export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Port
       .map(({ name, fallback }) => [name, takeFree(exporterPorts[name] ?? Number(fallback), anywhere)]),
   );
   const machines = [...groupBy(nodes, hostOf).values()];
-  const ofNode = machines.flatMap((neighbours) => {
-    const taken = new Set([...neighbours.flatMap(portsInUse), ...Object.values(exporters)]);
-    return neighbours.map((node) => [node, portsOf(node, taken)] as const);
+  const ofNode = machines.flatMap((processes) => {
+    const taken = new Set([...processes.flatMap(portsInUse), ...Object.values(exporters)]);
+    return processes.map((node) => [node, portsOf(node, taken)] as const);
   });
   return { exporters: withoutDefaults(exporters, monitored.fields), ofNode: new Map(ofNode) };
 }

@@ -33,13 +33,13 @@ export function tableQuestions({ demand: { subject } }: Description): PlanQuesti
     return lacksTiflash && isSure ? [optionalQuestion(amount, '100 GB')] : [];
   }
   return [
-    ...led(tiflashKey, lacksTiflash ? ofTables(tables, ['tiflash']) : []),
-    ...led('workload.tables[].row', ofTables(tables, ['rows', 'row'])),
+    ...withIdsUnder(tiflashKey, lacksTiflash ? ofTables(tables, ['tiflash']) : []),
+    ...withIdsUnder('workload.tables[].row', ofTables(tables, ['rows', 'row'])),
   ];
 }
 
 /** Gives the first question the id `key`, and nests the ids of the others below it. */
-function led(key: string, questions: readonly PlanQuestion[]): PlanQuestion[] {
+function withIdsUnder(key: string, questions: readonly PlanQuestion[]): PlanQuestion[] {
   return questions.map((one, at) => (at === 0 ? { ...one, id: key } : { ...one, id: `${key}.${one.id}` }));
 }
 

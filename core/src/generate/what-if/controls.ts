@@ -3,9 +3,9 @@
 import { headroomOf } from '../../answers/size/headroom';
 import { type Language, message, render, tr, translate } from '../../base/messages/message';
 import { describeCluster } from '../../model/description/describe';
+import { type WhatIfKey, whatIfKeys } from './control-definition';
+import { controlFor } from './control-for';
 import type { Draft } from './draft';
-import { type WhatIfKey, whatIfKeys } from './knob';
-import { knobOf } from './knobs';
 
 const unknown = tr('unknown');
 const takes = tr('The nodes take up to {most}');
@@ -40,13 +40,13 @@ export interface WhatIfControl {
 /** Returns one control for each value that the cluster has. */
 export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
   const headroom = () => headroomOf(describeCluster(draft.cluster, draft.plan));
-  const knobs = whatIfKeys.flatMap((key) => knobOf(draft, key) ?? []);
-  return knobs.map(({ key, label, present, presentText, usual, print, refusal, ...knob }) => {
+  const controls = whatIfKeys.flatMap((key) => controlFor(draft, key) ?? []);
+  return controls.map(({ key, label, present, presentText, usual, print, refusal, ...control }) => {
     const shown = render(
       presentText ?? (present === undefined ? message(unknown) : print(present)),
       language,
     );
-    const steps = (refusal === undefined ? knob.steps() : [])
+    const steps = (refusal === undefined ? control.steps() : [])
       .map((value) => ({ value, text: render(print(value), language) }))
       // A step with the same text as the present value would be an invisible edit.
       .filter(({ text }) => present === undefined || text !== render(print(present), language))

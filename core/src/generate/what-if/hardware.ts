@@ -7,11 +7,11 @@ import { type Message, message, type Template, tr, verbatim } from '../../base/m
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
+import { type ControlDefinition, written } from './control-definition';
 import type { Draft } from './draft';
-import { type Knob, written } from './knob';
 import { limitOf, scaleLimits } from './limits';
 import { type Part, plannedSize, writePlanned } from './planned-sizes';
-import { overruled, ownedByTiUP } from './refusals';
+import { overriddenByDump, ownedByTiUP } from './refusals';
 import { familyOf, gigabytes, sizeYaml } from './sizes';
 
 const labels = {
@@ -39,18 +39,23 @@ const usualDisks = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000,
 const usualMemories = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
 
 /** Returns the control for the data disk, in bytes. Stores that share a disk divide it. */
-export function diskKnob(draft: Draft): Knob | undefined {
+export function diskControl(draft: Draft): ControlDefinition | undefined {
   const dumped = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
-  const knob = sizeKnob(draft, 'disk', usualDisks, 2000);
-  return knob && { ...knob, refusal: overruled(dumped?.capacityBytes?.at) ?? knob.refusal };
+  const control = sizeControl(draft, 'disk', usualDisks, 2000);
+  return control && { ...control, refusal: overriddenByDump(dumped?.capacityBytes?.at) ?? control.refusal };
 }
 
 /** Returns the control for the memory, in bytes. */
-export function memoryKnob(draft: Draft): Knob | undefined {
-  return sizeKnob(draft, 'memory', usualMemories, 64);
+export function memoryControl(draft: Draft): ControlDefinition | undefined {
+  return sizeControl(draft, 'memory', usualMemories, 64);
 }
 
-function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: number): Knob | undefined {
+function sizeControl(
+  draft: Draft,
+  part: Part,
+  steps: readonly number[],
+  usual: number,
+): ControlDefinition | undefined {
   const { cluster, plan } = draft;
   const stores = describeCluster(cluster, plan).demand.subject.cluster.instances.filter(isTiKV);
   if (stores.length === 0) return undefined;

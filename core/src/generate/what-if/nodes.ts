@@ -20,10 +20,10 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
+import { type ControlDefinition, type nodeKeys, type Writing, written } from './control-definition';
 import { type Draft, textIn } from './draft';
-import { type Knob, type nodeKeys, type Writing, written } from './knob';
 import { leaving, type NodeStep, nodeSteps } from './node-steps';
-import { overruled, ownedByTiUP, storesDump } from './refusals';
+import { overriddenByDump, ownedByTiUP, storesDump } from './refusals';
 
 const messages = {
   noCount: tr('Whole machines cannot make {count} {name}. Choose another number.'),
@@ -41,7 +41,10 @@ const messages = {
 };
 
 /** Returns the control, or undefined if the cluster does not have the component. */
-export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Knob | undefined {
+export function nodeControl(
+  draft: Draft,
+  component: (typeof nodeKeys)[number],
+): ControlDefinition | undefined {
   const { cluster, plan } = draft;
   const described = describeCluster(cluster, plan);
   const present = instancesOf(described.demand.subject.cluster, component).length;
@@ -68,7 +71,9 @@ export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Kn
     print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
-      overruled(component === 'tidb' || component === 'tiflash-compute' ? undefined : storesDump(cluster)) ??
+      overriddenByDump(
+        component === 'tidb' || component === 'tiflash-compute' ? undefined : storesDump(cluster),
+      ) ??
       (isScheduled ? message(messages.scheduled) : undefined),
     write: (count) => {
       const step = steps().find(({ more }) => present + more === count);

@@ -4,9 +4,9 @@ import { groupBy } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import { type Message, message, tr } from '../../base/messages/message';
+import type { ControlDefinition } from './control-definition';
+import { controlFor } from './control-for';
 import type { Draft } from './draft';
-import type { Knob } from './knob';
-import { knobOf } from './knobs';
 
 const messages = {
   error: tr('With this value {path} would get an error: {error}'),
@@ -19,7 +19,7 @@ const messages = {
  * Returns true if a size that was read back is close to the intended one. Files round sizes to three digits or to
  * whole GiB.
  */
-export function isAbout(read: number | undefined, meant: number, tolerance = 0.01): boolean {
+export function isCloseTo(read: number | undefined, meant: number, tolerance = 0.01): boolean {
   return read !== undefined && Math.abs(read - meant) <= tolerance * meant;
 }
 
@@ -27,10 +27,10 @@ export function isAbout(read: number | undefined, meant: number, tolerance = 0.0
  * Returns what is wrong with `after`, which is `before` with the control's edits for `value`, or undefined if it is
  * correct.
  */
-export function unwanted(
+export function readBackProblem(
   before: Draft,
   after: Draft,
-  { key, label, print }: Knob,
+  { key, label, print }: ControlDefinition,
   value: number,
 ): Message | undefined {
   const error = newError(before, after);
@@ -39,9 +39,9 @@ export function unwanted(
       path: error.at.block.path.split('/').at(-1) ?? '',
       error: error.message,
     });
-  const read = knobOf(after, key)?.present;
+  const read = controlFor(after, key)?.present;
   const isSize = key === 'data' || key === 'disk' || key === 'memory';
-  const isExact = isSize ? isAbout(read, value) : isAbout(read, value, 1e-6);
+  const isExact = isSize ? isCloseTo(read, value) : isCloseTo(read, value, 1e-6);
   return isExact ? undefined : message(messages.missed, { label: message(label), value: print(value) });
 }
 

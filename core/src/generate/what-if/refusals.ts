@@ -17,7 +17,7 @@ export function ownedByTiUP({ kind }: Cluster): Message | undefined {
 }
 
 /** Returns a refusal if a dump gives the value, so that an edit would change no answer. `at` is any place in that dump. */
-export function overruled(at: Place | undefined): Message | undefined {
+export function overriddenByDump(at: Place | undefined): Message | undefined {
   return at && message(messages.dumped, { path: at.block.path.split('/').slice(-2).join('/') });
 }
 

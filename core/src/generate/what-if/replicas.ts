@@ -14,9 +14,9 @@ import { tomlHostOf } from '../../input/formats/operator/config/config';
 import { isForTiflash, voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { setShared } from '../../rules/set-shared';
+import { type ControlDefinition, written } from './control-definition';
 import type { Draft } from './draft';
-import { type Knob, written } from './knob';
-import { overruled, ownedByTiUP, storesDump } from './refusals';
+import { overriddenByDump, ownedByTiUP, storesDump } from './refusals';
 import { scaledAlong } from './workload';
 
 const label = tr('Replicas');
@@ -34,7 +34,7 @@ const key = 'replication.max-replicas';
 const path = key.split('.');
 
 /** Returns the control. Its value is the number of voters of the main class of data. */
-export function replicasKnob({ cluster, plan }: Draft): Knob {
+export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
   const described = describeCluster(cluster, plan);
   const { classes, standings, demand } = described;
   const voters = voterCount(classes[0]?.rules ?? []);
@@ -49,7 +49,7 @@ export function replicasKnob({ cluster, plan }: Draft): Knob {
     print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
-      overruled(dumped ?? storesDump(cluster)) ??
+      overriddenByDump(dumped ?? storesDump(cluster)) ??
       (isRuled(cluster, described) ? message(messages.ruled) : hasPd ? undefined : message(messages.noPd)),
     write: (count) => {
       // A store holds one copy of a Region at most.

@@ -7,10 +7,10 @@ import { changeBetween, checkEdits, type FileChange } from '../../base/text/edit
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { changedFiles, type InputFile } from '../../workspace/files';
+import { nodeKeys, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './control-definition';
+import { controlFor } from './control-for';
 import { type Draft, reopened, textIn } from './draft';
-import { nodeKeys, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './knob';
-import { knobOf } from './knobs';
-import { unwanted } from './read-back';
+import { readBackProblem } from './read-back';
 
 const messages = {
   none: tr('The cluster has no value “{key}”.'),
@@ -30,7 +30,7 @@ export type Setting = readonly [key: WhatIfKey, value: number];
 export function settingsOf(draft: Draft, wanted: Wanted): Setting[] {
   return order.flatMap((key): Setting[] => {
     const value = wanted[key];
-    return value === undefined || value === knobOf(draft, key)?.present ? [] : [[key, value]];
+    return value === undefined || value === controlFor(draft, key)?.present ? [] : [[key, value]];
   });
 }
 
@@ -39,13 +39,13 @@ export function settingsOf(draft: Draft, wanted: Wanted): Setting[] {
  * error.
  */
 export function withSetting(draft: Draft, [key, value]: Setting): Result<Draft> {
-  const knob = knobOf(draft, key);
-  if (knob === undefined) return refused(messages.none, { key });
-  if (knob.refusal !== undefined) return { ok: false, problem: knob.refusal };
-  const writing = knob.write(value);
+  const control = controlFor(draft, key);
+  if (control === undefined) return refused(messages.none, { key });
+  if (control.refusal !== undefined) return { ok: false, problem: control.refusal };
+  const writing = control.write(value);
   if (!writing.ok) return writing;
   const after = withWriting(draft, writing.result);
-  const problem = after.ok ? unwanted(draft, after.result, knob, value) : undefined;
+  const problem = after.ok ? readBackProblem(draft, after.result, control, value) : undefined;
   return problem === undefined ? after : { ok: false, problem };
 }
 

@@ -12,10 +12,10 @@ import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
+import type { WhatIfKey } from './control-definition';
 import { type Draft, reopened } from './draft';
-import type { WhatIfKey } from './knob';
 import { writePlanned } from './planned-sizes';
-import { isAbout, newError } from './read-back';
+import { isCloseTo, newError } from './read-back';
 import { withWriting } from './rewrite';
 import { sizeYaml } from './sizes';
 
@@ -115,7 +115,7 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
   ];
   const planned = amountsOf(stated);
   return amountsOf(running).flatMap(({ path, value, print }, at) =>
-    value === undefined || isAbout(planned[at]?.value, value) ? [] : { path, yaml: print(value) },
+    value === undefined || isCloseTo(planned[at]?.value, value) ? [] : { path, yaml: print(value) },
   );
 }
 
@@ -130,7 +130,7 @@ function diskWriting(pairs: readonly Pair[], bare: Draft) {
   const least = Math.min(...ofTikv.flat().map(dumpedBytes));
   const isCommon =
     ofTikv.some((own) => lacking.includes(own)) &&
-    ofTikv.every((own) => disksOf(own, 'dumped').length === 1 && isAbout(dumpedBytes(own[0]), least));
+    ofTikv.every((own) => disksOf(own, 'dumped').length === 1 && isCloseTo(dumpedBytes(own[0]), least));
   const common = writePlanned(
     bare,
     'disk',
@@ -164,7 +164,7 @@ function disksOf(pairs: readonly Pair[], side: keyof Pair): Pair[] {
 /** Returns true if the files give these stores the same number and sizes of disks as the dump. */
 function hasDisks(pairs: readonly Pair[]): boolean {
   return (
-    pairs.every((pair) => isAbout(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
+    pairs.every((pair) => isCloseTo(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
     disksOf(pairs, 'stated').length === disksOf(pairs, 'dumped').length
   );
 }
@@ -189,8 +189,8 @@ function hasPlace({ dumped, stated }: Pair): boolean {
 const overheadShare = 0.1;
 
 /**
- * Returns true if a dump shows much more on a disk than its stores and known co-tenants use. No key of the plan can
- * express that.
+ * Returns true if a dump shows much more on a disk than its stores and colocated processes use. No key of the plan
+ * can express that.
  */
 function hasOtherData(running: Description, files: Description): boolean {
   const otherBytes = ({ stores }: Description, { store, disk }: DescribedStore) =>

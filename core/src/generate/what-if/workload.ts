@@ -10,9 +10,9 @@ import { sources } from '../../model/sizing/assumptions';
 import { familiesOf } from '../../model/sizing/families';
 import { dataAfter } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
+import { type ControlDefinition, type Writing, written } from './control-definition';
 import type { Draft } from './draft';
-import { type Knob, type Writing, written } from './knob';
-import { overruled, storesDump } from './refusals';
+import { overriddenByDump, storesDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
@@ -38,7 +38,7 @@ const messages = {
 const secondsOfDay = 86_400;
 
 /** Returns the control for the data, in bytes. A size that is estimated from other facts is marked as an estimate. */
-export function dataKnob({ cluster, plan }: Draft): Knob {
+export function dataControl({ cluster, plan }: Draft): ControlDefinition {
   const { workload, measured } = describeCluster(cluster, plan).demand.subject;
   const known = workload.given.get('data');
   const family = familiesOf(cluster, plan).data;
@@ -58,7 +58,7 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
     steps: () =>
       around(present ? present / 1e9 : undefined, 100, 200_000).map((size) => gigabytes(size, family)),
     print: (bytes) => message(verbatim(print(bytes))),
-    refusal: overruled(measured.usedBytes?.isCounted ? storesDump(cluster) : undefined),
+    refusal: overriddenByDump(measured.usedBytes?.isCounted ? storesDump(cluster) : undefined),
     write: (bytes) => {
       const along = scaledAlong(plan, ['storeUsed', 'regions'], present ? bytes / present : 1);
       return written({
@@ -75,7 +75,7 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
 }
 
 /** Returns the control for the queries a second at the peak. */
-export function qpsKnob({ plan }: Draft): Knob {
+export function qpsControl({ plan }: Draft): ControlDefinition {
   const { workload, observed } = plan ?? {};
   const known = (workload?.qps ?? observed?.qps)?.value;
   const present = known?.mid;
@@ -112,7 +112,7 @@ const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 1
  * Returns the control for growth, as a fraction a year. Bytes a day are converted to the fraction that they add in
  * the first year.
  */
-export function growthKnob({ cluster, plan }: Draft): Knob {
+export function growthControl({ cluster, plan }: Draft): ControlDefinition {
   const growth = plan?.workload.growth;
   const data = describeCluster(cluster, plan).demand.subject.workload.given.get('data')?.value.mid;
   const daily = growth?.value.dimension === 'byteRate' ? growth.value : undefined;

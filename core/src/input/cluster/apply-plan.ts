@@ -51,11 +51,11 @@ export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
   const instances = cluster.instances.map((instance) => {
     const host = hardwareFor(instance, plan);
     if (host === undefined) return instance;
-    const neighbours = stores.get(instance.host?.value ?? '') ?? [instance];
+    const sameMachine = stores.get(instance.host?.value ?? '') ?? [instance];
     return {
       ...instance,
       labels: isStore(instance) ? instance.labels : [...instance.labels, ...missing(instance, host)],
-      resources: resourcesOf(instance, host, neighbours),
+      resources: resourcesOf(instance, host, sameMachine),
     };
   });
   const { version, replicaRead, survive } = plan;

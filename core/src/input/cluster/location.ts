@@ -36,11 +36,11 @@ export function locateInstance(
   onMachine: Pick<ReadonlyMap<string, readonly Instance[]>, 'get'>,
 ): InstanceLocation {
   const machine = instance.host?.value ?? instance.id;
-  const neighbours = onMachine.get(machine) ?? [];
+  const sameMachine = onMachine.get(machine) ?? [];
   const value = (key: string) => {
     const own = labelValue(instance, key);
     if (own !== '') return own;
-    const store = neighbours.find((other) => isStore(other) && labelValue(other, key) !== '');
+    const store = sameMachine.find((other) => isStore(other) && labelValue(other, key) !== '');
     return store && labelValue(store, key);
   };
   return { machine, location: levels.map(value), value };

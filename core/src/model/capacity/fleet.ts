@@ -33,7 +33,7 @@ export interface Process {
   readonly labels: Labels;
   /** The indexes of the rules that may put copies on this process. */
   readonly rules: readonly number[];
-  /** The size of its disk less what co-tenants use, or the usual size if unknown. Only the ratios between stores matter. */
+  /** The disk size less what colocated processes use, or the usual size. Only the ratios between stores matter. */
   readonly diskWeight: number;
 }
 

@@ -8,13 +8,13 @@ export const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth',
 
 /** Returns true if requests wait or fail once this resource of the component is used up. */
 export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'resource'>): boolean {
-  return holdsUpQueries(component) && hardLimits.includes(resource);
+  return delaysQueries(component) && hardLimits.includes(resource);
 }
 
 /**
  * Returns true if overloading the component delays queries. PD's use is only an estimate, and an overloaded TiCDC
  * only falls behind.
  */
-export function holdsUpQueries(component: Component): boolean {
+export function delaysQueries(component: Component): boolean {
   return component !== 'pd' && component !== 'ticdc';
 }

@@ -12,7 +12,7 @@ import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
-import { hardLimits, holdsUpQueries, isHardLimit } from './hard-limits';
+import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceeds } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
@@ -129,7 +129,7 @@ export function mayBeOverloaded(cluster: Description): boolean {
   const { demand } = cluster;
   const isGuessed = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
     resource === 'cpu' &&
-    holdsUpQueries(component) &&
+    delaysQueries(component) &&
     demand.subject.shapes[roleOf(component)].cpuCores === undefined;
   return (
     demand.works.some(isGuessed) &&

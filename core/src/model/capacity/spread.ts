@@ -66,7 +66,7 @@ export function spreadCopies(
     for (const { rule, own } of choices) {
       for (const leaf of own) leaf.held -= leaf.holding.get(rule) ?? 0;
       const root = branch(1, branchesOf(own, rule, 0, options), false);
-      pour(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
+      distribute(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
     }
   }
   return leaves.map(({ holding }) => holding);
@@ -121,7 +121,7 @@ function storeOf(leaf: Leaf, count: number): Branch {
 }
 
 /** Divides the mean number of `copies` that a Region has in a branch among the branch's children, recursively. */
-function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrowded: boolean): void {
+function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrowded: boolean): void {
   if (leaf !== undefined) {
     leaf.holding.set(rule, copies * rule.share);
     leaf.held += copies * rule.share;
@@ -149,7 +149,7 @@ function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrow
     if (open.some((taker, at) => taker !== takers[at])) parts = levelOut(open, copies);
   }
   let at = 0;
-  for (const child of children) pour(child, parts[at++] ?? 0, rule, isCrowded);
+  for (const child of children) distribute(child, parts[at++] ?? 0, rule, isCrowded);
 }
 
 /**

@@ -4,7 +4,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { Description } from '../description/describe';
 import { levelKeys } from '../description/failures/levels';
-import { whereabouts } from '../description/failures/whereabouts';
+import { nodesByRole } from '../description/failures/nodes-by-role';
 import { levelWord } from '../results/names';
 
 export interface Tolerance {
@@ -34,7 +34,7 @@ function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description):
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wanted);
   const unknown = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
   if (unknown !== undefined) return { unit: 'machine', keys: [unknown.toLowerCase()] };
-  const where = whereabouts(nodes);
+  const where = nodesByRole(nodes);
   const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
     key.toLowerCase(),
   );

@@ -60,13 +60,13 @@ function rowsByResource(situation: Situation): Map<Resource, Row[]> {
       append(rows, pool.resource, {
         group,
         pool,
-        users: those(shares, ({ index }) => pool.users.includes(index)),
+        users: filterShares(shares, ({ index }) => pool.users.includes(index)),
       });
   return rows;
 }
 
 /** Filters the shares, without copying the array if all pass. Most machines run one process. */
-function those(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
+function filterShares(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
   return shares.every(passes) ? shares : shares.filter(passes);
 }
 
@@ -138,13 +138,13 @@ function fullnessOf(disks: readonly Peak[]): number {
 /** Returns a function that gives each process's fraction of `work`, from 0 to 1. */
 export function partsOf(situation: Situation, loads: readonly Load[], work: Work): (share: Share) => number {
   const fullness = fullnessOf(diskPeaksOf(situation, loads));
-  return drawerOf({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).drawn;
+  return divideLoad({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).drawn;
 }
 
 /** Returns the peak of each load. All `loads` are on the same resource. */
 function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number): Peak[] {
-  const drawers: Drawer[] = [];
-  for (const load of loads) drawers.push(drawerOf(load, rows, fullness));
+  const drawers: DividedLoad[] = [];
+  for (const load of loads) drawers.push(divideLoad(load, rows, fullness));
   const peaks: Peak[] = [];
   for (const drawer of drawers) {
     const peak = peakOf(drawer, drawers);
@@ -154,7 +154,7 @@ function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number)
 }
 
 /** A load, divided among the processes of its component. `drawn` returns the amount of one process. */
-interface Drawer {
+interface DividedLoad {
   readonly work: Work;
   readonly rows: readonly Row[];
   readonly drawn: (share: Share) => number;
@@ -171,11 +171,11 @@ interface Sized {
   readonly isNear: boolean;
 }
 
-function drawerOf(
+function divideLoad(
   { work, amount, perNode, growth = 1 }: Load,
   all: readonly Row[],
   fullness: number,
-): Drawer {
+): DividedLoad {
   const { component, resource, copied, copies, usual, place, costOn } = work;
   // Memory load is divided evenly: connections do not depend on a server's memory, or on whether that is known.
   const isEven = resource === 'memory';
@@ -185,7 +185,7 @@ function drawerOf(
   const sizes: Sized[] = [];
   let isAnyNear = false;
   for (const row of all) {
-    const own = those(row.users, isOwn);
+    const own = filterShares(row.users, isOwn);
     const known = row.pool.capacity ?? usual;
     const size = (known ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / own.length;
     if (own.length === 0 || size <= 0) continue;
@@ -224,7 +224,7 @@ function drawerOf(
 
 /** The use of each row of a divided load, and the highest of these uses. */
 interface Peak {
-  readonly drawer: Drawer;
+  readonly drawer: DividedLoad;
   readonly uses: readonly number[];
   readonly use: number;
   readonly worst: Row;
@@ -237,7 +237,7 @@ interface Peak {
  */
 const fixedMemoryMost = 0.9;
 
-function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
+function peakOf(drawer: DividedLoad, drawers: readonly DividedLoad[]): Peak | undefined {
   const { component, resource, limit, usual = 0 } = drawer.work;
   let scalable = component === 'pd' ? 0 : drawer.mean;
   let use = Number.NEGATIVE_INFINITY;
@@ -272,7 +272,7 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
   return worst && { drawer, uses, use, worst, scalable };
 }
 
-function lastingOf(drawers: readonly Drawer[], component: Component): Drawer | undefined {
+function lastingOf(drawers: readonly DividedLoad[], component: Component): DividedLoad | undefined {
   return drawers.find(({ work }) => work.component === component && !work.isDeadline);
 }
 
@@ -300,13 +300,13 @@ function scopeOf(
   rows: readonly Row[],
 ): string {
   const node = group.machines[0]?.[users[0]?.index ?? 0];
-  const hasNeighbours =
+  const isSharedMachine =
     pool.foreign > 0 ||
     users.some((share) => share.component !== component && share.component !== 'pd') ||
     (pool.resource === 'memory' && users.length > 1);
   if (node === undefined) return roleOf(component);
-  if (component === 'pd' && !(hasNeighbours && pool.resource === 'memory')) return 'pd';
-  if (hasNeighbours) return `machine=${node.machineName}`;
+  if (component === 'pd' && !(isSharedMachine && pool.resource === 'memory')) return 'pd';
+  if (isSharedMachine) return `machine=${node.machineName}`;
   if (busiest.length === rows.length) return roleOf(component);
   const busy = new Set(busiest.flatMap((row) => row.users));
   let others = rows.filter((row) =>

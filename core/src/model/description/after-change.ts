@@ -8,8 +8,8 @@ import type { Shown, ShownState } from '../../input/cluster/shown';
 import { withState } from '../../input/formats/pd/apply';
 import type { Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from './absent-nodes';
+import type { ColocatedBytes } from './colocated';
 import { type Description, describeAnew } from './describe';
-import type { Neighbours } from './neighbours';
 import { storeDisks } from './store-disks';
 import { holdsRegions } from './stores';
 
@@ -65,7 +65,7 @@ export function describeAfterChange(
   };
   const keepsMembers = isSame(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, keepsCopies, keepsMembers);
-  const otherBytes = new Map<string, Neighbours>();
+  const otherBytes = new Map<string, ColocatedBytes>();
   for (const [id, { isMeasured, otherBytes: bytes }] of keepsCopies ? [] : storeDisks(today))
     if (isMeasured && staying.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
   return describeAnew(state === undefined ? written : withState(written, state), plan, {

@@ -13,7 +13,7 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { Placement } from '../../input/cluster/placement';
 import { policyPrefix } from './rules';
 import { tableRange } from './table-range';
-import { firstTableId, type TableAtHand } from './tables';
+import { type DescribedTable, firstTableId } from './tables';
 
 export interface DataClass {
   /** The policies or rule groups that distinguish this class. Empty for the main class. */
@@ -49,7 +49,7 @@ interface Building {
 export function classesOf(
   set: RuleSet | undefined,
   config: Config,
-  tables: readonly TableAtHand[],
+  tables: readonly DescribedTable[],
   placement: Placement | undefined,
   dataBytesOf: (byTables: readonly DataClass[]) => number,
 ): ClassesAt {
@@ -83,7 +83,7 @@ export function classesOf(
 /** Returns each class's fraction of the data, by the plan's tables. Returns undefined if a table has no size. */
 function sharesOf(
   classes: readonly Building[],
-  tables: readonly TableAtHand[],
+  tables: readonly DescribedTable[],
   dataBytes: number,
 ): readonly number[] | undefined {
   if (classes.length === 1) return [1];

@@ -28,12 +28,12 @@ import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
 import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
+import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
-import { besideNeighbours, type Neighbours, neighboursOf } from './neighbours';
 import { deadMembers, guessedMachines, type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
@@ -83,7 +83,7 @@ export interface Description {
   readonly stores: readonly DescribedStore[];
   readonly storeById: ReadonlyMap<number, DescribedStore>;
   /** The space that TiDB, PD, TiCDC and monitoring use on the stores' disks, by the store's address. */
-  readonly neighbours: ReadonlyMap<string, Neighbours>;
+  readonly colocated: ReadonlyMap<string, ColocatedBytes>;
   readonly schedulers: Schedulers;
   readonly storeLimits: StoreLimits;
   /** TiKV's reserve of disk space. */
@@ -143,7 +143,7 @@ export interface Earlier {
   /** The nodes that the plan has observed, and the data on them. */
   readonly subject: Subject;
   /** The space that a dump showed on each disk besides the store's data, by store id. */
-  readonly otherBytes: ReadonlyMap<string, Neighbours>;
+  readonly otherBytes: ReadonlyMap<string, ColocatedBytes>;
 }
 
 /** Returns a description without caching it. With `earlier`, the cluster carries the load and the data of that state. */
@@ -191,13 +191,13 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     schedulers: schedulers.running,
   });
   const dumps = dumpsOf(cluster);
-  const neighbours = new Map([
-    ...neighboursOf({ stores: at.stores, demand }),
+  const colocated = new Map([
+    ...colocatedBytesOf({ stores: at.stores, demand }),
     ...(earlier?.otherBytes ?? []),
   ]);
-  // A measured or assumed fill already includes the co-tenants.
+  // A measured or assumed fill already includes the colocated processes.
   const stores =
-    dumps.includes('store') || data.isAssumed ? at.stores : besideNeighbours(at.stores, neighbours);
+    dumps.includes('store') || data.isAssumed ? at.stores : withColocatedBytes(at.stores, colocated);
   const view = clusterView({
     stores: stores.map(({ store }) => store),
     nowMs: at.nowMs,
@@ -236,7 +236,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     view,
     stores,
     storeById: new Map(stores.map((described) => [described.store.id, described])),
-    neighbours,
+    colocated,
     schedulers,
     storeLimits: storeLimitsOf(cluster),
     diskReserve: diskReserveOf(cluster),

@@ -47,8 +47,8 @@ export interface Node {
 export function nodesOf(cluster: Cluster): readonly Node[] {
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
   const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
-  const neighbours = groupBy(stores, (instance) => machines.get(instance) ?? '');
-  const shared = new Map([...neighbours].map(([machine, own]) => [machine, sharedDomains(own)]));
+  const storesByMachine = groupBy(stores, (instance) => machines.get(instance) ?? '');
+  const shared = new Map([...storesByMachine].map(([machine, own]) => [machine, sharedDomains(own)]));
   const guesses = locationsBySubnet(cluster);
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;

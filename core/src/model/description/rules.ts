@@ -22,7 +22,7 @@ import type { PlacementPolicy, RuleFile } from '../../input/cluster/placement';
 import { messages } from './messages';
 import { ruleErrors } from './rule-errors';
 import { tableRange } from './table-range';
-import type { TableAtHand } from './tables';
+import type { DescribedTable } from './tables';
 import { globalPolicy, undefinedPolicies } from './tables';
 
 export interface RulesAt {
@@ -41,7 +41,7 @@ const policyIndex = 40;
  */
 export function rulesOf(
   cluster: Cluster,
-  tables: readonly TableAtHand[],
+  tables: readonly DescribedTable[],
   config: Config,
   stores: readonly Store[] = [],
 ): RulesAt {
@@ -81,7 +81,7 @@ export function rulesOf(
 }
 
 /** Returns TiDB's rules for the tables of a policy. They override the groups with a lower index. */
-function policyBundle({ name, rules }: PlacementPolicy, tables: readonly TableAtHand[]): RuleBundle {
+function policyBundle({ name, rules }: PlacementPolicy, tables: readonly DescribedTable[]): RuleBundle {
   const id = `${policyPrefix}${name}`;
   return {
     id,
@@ -183,7 +183,7 @@ class Builder {
    * Adds the rules for TiFlash replicas. TiDB's rule has only the labels of its SQL statement. Without a statement,
    * PD's labels are assumed.
    */
-  loadTiflash(tables: readonly TableAtHand[]): void {
+  loadTiflash(tables: readonly DescribedTable[]): void {
     if (tables.length === 0) return;
     const steps = tables.map(({ id, tiflash, tiflashLabels }): BatchStep => {
       const labels = tiflashLabels ?? this.config.replication.locationLabels;

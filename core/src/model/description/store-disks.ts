@@ -25,7 +25,7 @@ export interface StoreDisk {
 
 /** Returns the record of each store, by the id of its node. */
 export const storeDisks = remembered((cluster: Description): ReadonlyMap<string, StoreDisk> => {
-  const { stores, neighbours, data, diskReserve } = cluster;
+  const { stores, colocated, data, diskReserve } = cluster;
   const hasDump = cluster.dumps.includes('store');
   const disks = new Map<string, StoreDisk>();
   for (const sharing of groupBy(stores, ({ disk }) => disk).values()) {
@@ -34,7 +34,7 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
       const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
       const measured = (store.capacityBytes - store.availableBytes - dataBytes) / sharing.length;
       // An assumed fill covers the whole disk, so it includes the other processes.
-      const planned = isMeasured || data.isAssumed ? undefined : neighbours.get(node.id);
+      const planned = isMeasured || data.isAssumed ? undefined : colocated.get(node.id);
       disks.set(node.id, {
         sizeBytes: store.capacityBytes / sharing.length,
         ownBytes: store.usedBytes,

@@ -6,7 +6,7 @@ import type { Plan, Table } from '../../input/formats/plan/plan';
 import { messages } from './messages';
 import { statedReplicas, type TiflashSetting, tiflashSettingOf } from './tiflash/replicas';
 
-export interface TableAtHand extends TiflashSetting {
+export interface DescribedTable extends TiflashSetting {
   /** A generated id, because only the table's name is known. */
   readonly id: number;
   readonly name: string;
@@ -30,7 +30,7 @@ export function tablesOf(
   cluster: Cluster,
   plan: Plan | undefined,
   bytesOf: (table: Table) => number | undefined,
-): readonly TableAtHand[] {
+): readonly DescribedTable[] {
   const policies = cluster.placement?.policies.filter(({ rules }) => rules.length > 0) ?? [];
   const policyOf = new Map(policies.flatMap((policy) => policy.tables.map((name) => [keyOf(name), policy])));
   const stated = statedReplicas(cluster, plan);
@@ -65,7 +65,7 @@ export function tablesOf(
 }
 
 /** Returns the assumption that tables which only a SQL statement names are left out of TiFlash's size. */
-export function unlistedAssumption(tables: readonly TableAtHand[]): Message[] {
+export function unlistedAssumption(tables: readonly DescribedTable[]): Message[] {
   const [first, ...more] = tables.filter(({ isUnlisted, tiflash }) => isUnlisted && tiflash > 0);
   return first ? [message(messages.tiflashUnlisted, { name: first.name, count: more.length + 1 })] : [];
 }

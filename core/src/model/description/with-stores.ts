@@ -1,10 +1,10 @@
 /** Derives descriptions of a cluster that no file has, such as one with more nodes or another amount of data. */
 import { clusterView } from '../../engines/placement/model/cluster-view';
 import { blankStore, type Store } from '../../engines/placement/model/store';
+import { withColocatedBytes } from './colocated';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
 import { messages } from './messages';
-import { besideNeighbours } from './neighbours';
 import { type DescribedStore, filled, plannedFill } from './stores';
 
 /** Returns the cluster with these stores. */
@@ -50,11 +50,8 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
     });
   const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !known.has(id))];
   const hardware = new Map([...other.hardware, ...cluster.hardware]);
-  const neighbours = new Map([
-    ...[...other.neighbours].filter(([id]) => !known.has(id)),
-    ...cluster.neighbours,
-  ]);
-  return withStores({ ...cluster, nodes, hardware, neighbours }, [...cluster.stores, ...added]);
+  const colocated = new Map([...[...other.colocated].filter(([id]) => !known.has(id)), ...cluster.colocated]);
+  return withStores({ ...cluster, nodes, hardware, colocated }, [...cluster.stores, ...added]);
 }
 
 /**
@@ -82,18 +79,18 @@ export function withAmount(
     isAssumed: fill === undefined && cluster.data.isAssumed,
   };
   const held = plannedFill({ data, copies }, tikv.length);
-  // A given or assumed fill covers the whole disk, including the co-tenants.
-  const neighbours: Description['neighbours'] =
-    fill === undefined && !data.isAssumed ? cluster.neighbours : new Map();
-  const refilled = besideNeighbours(
+  // A given or assumed fill covers the whole disk, including the colocated processes.
+  const colocated: Description['colocated'] =
+    fill === undefined && !data.isAssumed ? cluster.colocated : new Map();
+  const refilled = withColocatedBytes(
     tikv.map((one) => ({ ...one, store: { ...one.store, ...filled(capacityOf(one), held, sharing(one)) } })),
-    neighbours,
+    colocated,
   );
   const stores = cluster.stores.map((one) => refilled[tikv.indexOf(one)] ?? one);
   const outdated: readonly unknown[] = fill === undefined ? [] : [messages.fillUnknown, messages.evenFill];
   const assumptions = cluster.assumptions.filter(({ template }) => !outdated.includes(template));
   const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
-  return withStores({ ...cluster, data, dumps, assumptions, neighbours, regions: undefined }, stores);
+  return withStores({ ...cluster, data, dumps, assumptions, colocated, regions: undefined }, stores);
 }
 
 /** Returns the number of Regions for `bytes`: today's number, unless TiKV would have split them. */

@@ -29,9 +29,9 @@ export interface Absence {
  * `failed`: the node does not answer. `impaired`: it runs, but not normally. `outside`: it is not a member of the
  * cluster.
  */
-export type Condition = 'failed' | 'impaired' | 'outside';
+export type AbsenceKind = 'failed' | 'impaired' | 'outside';
 
-export const conditions: Readonly<Record<Absence['why'], Condition>> = {
+export const conditions: Readonly<Record<Absence['why'], AbsenceKind>> = {
   crash: 'failed',
   power: 'failed',
   hang: 'failed',
@@ -48,7 +48,7 @@ export const conditions: Readonly<Record<Absence['why'], Condition>> = {
 };
 
 /** Returns the ids of the nodes that are in a condition at `tMs`, in ms from the first event. */
-export function idsIn(absences: readonly Absence[], condition: Condition, tMs: number): Set<string> {
+export function idsIn(absences: readonly Absence[], condition: AbsenceKind, tMs: number): Set<string> {
   const now = absences.filter(
     ({ why, fromMs, toMs }) =>
       conditions[why] === condition && fromMs <= tMs && (toMs === null || tMs < toMs),

@@ -62,9 +62,9 @@ function listLength(list: string): number {
 export function coresOf(nodes: readonly Instance[]): (number | undefined)[] {
   const onMachine = groupBy(nodes, machineOf);
   return nodes.map((node) => {
-    const neighbours = onMachine.get(machineOf(node)) ?? [node];
+    const sameMachine = onMachine.get(machineOf(node)) ?? [node];
     const users = (key: string) =>
-      neighbours.filter((one) => corePools(one).some((pool) => pool.key === key)).length;
+      sameMachine.filter((one) => corePools(one).some((pool) => pool.key === key)).length;
     const parts = corePools(node).map(({ key, cores }) => (key === undefined ? cores : cores / users(key)));
     return parts.length === 0 ? undefined : Math.min(...parts);
   });

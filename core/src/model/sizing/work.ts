@@ -30,7 +30,7 @@ export interface Work {
   readonly limit: number;
   /** The fallback capacity for a node whose own is unknown. If undefined, such a node has no limit. */
   readonly usual: number | undefined;
-  /** If set, only the nodes in this place receive queries, as long as any of them serves. */
+  /** If set, only the nodes in this place receive queries, while at least one of them serves. */
   readonly place?: ReadonlyMap<string, string> | undefined;
   /** Returns the factor on a node's part, by its capacity. The amount itself applies to nodes of the `usual` size. */
   readonly costOn?: ((capacity: number) => number) | undefined;

@@ -61,7 +61,7 @@ function* checkLevel(values: readonly Value[]): Generator<Violation> {
   for (const value of values) {
     if (byName.get(value.name)?.length !== 1) continue;
     const here = byParent.get(value.parent) ?? [];
-    const meant = fromElsewhere(value, here, elsewhere) ?? fromNeighbours(value, here);
+    const meant = fromElsewhere(value, here, elsewhere) ?? fromSiblings(value, here);
     if (meant === undefined) continue;
     byShape ??= groupBy([...byName.keys()], shapeOf);
     if (byShape.get(shapeOf(value.name))?.length !== 1) continue;
@@ -79,7 +79,7 @@ function fromElsewhere(value: Value, here: readonly Value[], elsewhere: readonly
 }
 
 /** Returns the only sibling that `value` is a typo for, if `value` is on one machine and each sibling is on several. */
-function fromNeighbours(value: Value, here: readonly Value[]): Value | undefined {
+function fromSiblings(value: Value, here: readonly Value[]): Value | undefined {
   if (isOnSeveral(value)) return undefined;
   if (here.some((other) => other !== value && !isOnSeveral(other))) return undefined;
   const others = here.filter((other) => other !== value);

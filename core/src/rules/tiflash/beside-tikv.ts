@@ -17,8 +17,8 @@ export const besideTiKV: Rule = {
   check: function* (cluster, { byHost, ofRole }) {
     if (!isTiUP(cluster) || byHost.all.length < machinesLeast) return;
     const shared = ofRole('tiflash').flatMap((tiflash) => {
-      const neighbours = byHost.get(tiflash.host?.value ?? '') ?? [];
-      const tikv = neighbours.find(({ role }) => role === 'tikv');
+      const sameMachine = byHost.get(tiflash.host?.value ?? '') ?? [];
+      const tikv = sameMachine.find(({ role }) => role === 'tikv');
       return tikv === undefined || hasLimits(tiflash) ? [] : [{ tiflash, tikv }];
     });
     const [first] = shared;

@@ -21,7 +21,7 @@ const looksAtOnce = 64;
 
 /** Merges are simulated separately, so their limit counts as used up. */
 const running = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
-const neighbours = { previous: undefined, next: undefined };
+const adjacent = { previous: undefined, next: undefined };
 const memory = { merge: { recentlySplit: new Set<number>(), runningMs: 0 } };
 
 const withoutLimits = remembered((view: ClusterView) => {
@@ -143,7 +143,7 @@ export class Patrol {
   }
 
   private check(region: Region, view: ClusterView) {
-    return checkRegion({ view, region, neighbours, choose: this.draw, running, memory });
+    return checkRegion({ view, region, adjacent, choose: this.draw, running, memory });
   }
 }
 

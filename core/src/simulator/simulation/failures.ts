@@ -3,7 +3,7 @@
 import type { Loss } from '../../engines/elections/questions';
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
 import type { Node } from '../../model/description/nodes';
-import { patienceMs } from '../../model/description/patience';
+import { repairDelayMs } from '../../model/description/repair-delay';
 import { reportDown } from '../pd/outage';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
@@ -75,9 +75,9 @@ export function* awaitingDownStores(
 ): Process {
   const { pd, world } = stage;
   while (!isBack()) {
-    const waitsMs = patienceMs(pd.cluster);
+    const waitsMs = repairDelayMs(pd.cluster);
     const changedMs = stage.nowMs;
-    const until = () => isBack() || patienceMs(pd.cluster) !== waitsMs;
+    const until = () => isBack() || repairDelayMs(pd.cluster) !== waitsMs;
     // The wait must be exceeded, not just reached.
     yield { atMs: fromMs + waitsMs + 1, until };
     if (until()) continue;

@@ -37,7 +37,7 @@ export class Disk {
   /** The store's share of the machine's cores. Infinite if no file states them. */
   readonly cores: number;
   /** The number of stores on the machine, including this one. */
-  readonly neighbours: number;
+  readonly storesOnMachine: number;
   traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, work: 1, promptWork: 1 };
   /** The bandwidth in bytes per second. Infinite if no file states it. */
   private readonly bandwidth: number;
@@ -65,7 +65,7 @@ export class Disk {
     };
     this.isTikv = node?.role === 'tikv';
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
-    this.neighbours = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
+    this.storesOnMachine = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
     // Clouds count 256 KiB of a long write as one operation.
     const speed = Math.min(diskBytesPerSecond ?? Number.POSITIVE_INFINITY, iops * 256 * 1024);
@@ -161,9 +161,9 @@ export class Disk {
 
 /** Returns a store's cores. Stores on one machine, or on one NUMA node, share its cores equally. */
 function coresOf({ hardware, stores }: Description, node: Node): number | undefined {
-  const neighbours = stores.filter((other) => other.node.machineName === node.machineName);
+  const sameMachine = stores.filter((other) => other.node.machineName === node.machineName);
   const parts = (hardware.get(node.id)?.cores ?? []).map(({ key, cores }) => {
-    const users = neighbours.filter((other) =>
+    const users = sameMachine.filter((other) =>
       hardware.get(other.node.id)?.cores.some((pool) => pool.key === key),
     );
     return key === undefined ? cores : cores / Math.max(1, users.length);

@@ -42,7 +42,7 @@ export interface Limits extends Obstacles {
   readonly reads: Reads;
   /** Return a store's share of the reads, and the number of stores that share its machine's network. */
   readonly readShare: (storeIndex: number) => number;
-  readonly neighbours: (storeIndex: number) => number;
+  readonly storesOnMachine: (storeIndex: number) => number;
   /** Returns the cores that a store has left for writes. */
   readonly cores: (storeIndex: number) => number;
   /** Returns the share of a write rate that a store's flow control admits. */
@@ -116,7 +116,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
       received.map((rate, storeIndex) => {
         const sent =
           (leads[storeIndex] ?? 0) * followers + reads.sentBytesPerSecond * limits.readShare(storeIndex);
-        return gates.line / limits.neighbours(storeIndex) / Math.max(rate, sent);
+        return gates.line / limits.storesOnMachine(storeIndex) / Math.max(rate, sent);
       }),
     );
   }

@@ -3,7 +3,7 @@
 import { checkMerge, maxMergeKeys } from '../../engines/placement/checker/merge-checker';
 import { defaultPeersPerMinute, limitCost } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
-import { grownTo } from '../../model/sizing/tables/regions';
+import { mergedSizeFactor } from '../../model/sizing/tables/regions';
 import type { World } from '../pd/world';
 import { everywhere } from './parts';
 import type { Piece, Pieces } from './pieces';
@@ -86,7 +86,7 @@ export class Merges {
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
   private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
     const each = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
-    const least = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * grownTo)));
+    const least = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * mergedSizeFactor)));
     const wanted = Math.max(0, piece.regions - least);
     const merged = Math.min(wanted, seconds / each);
     this.pieces.recount(piece, piece.regions - merged);

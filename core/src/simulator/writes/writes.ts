@@ -229,8 +229,8 @@ export class Writes {
       gates: gatesOf(cluster)(conditions.serving),
       reads: plan.reads,
       readShare: readsOf,
-      neighbours: (storeIndex) => disks[storeIndex]?.neighbours ?? 1,
       blocked,
+      storesOnMachine: (storeIndex) => disks[storeIndex]?.storesOnMachine ?? 1,
       blocks: conditions.blocks,
       cores: (storeIndex) => {
         const cores = disks[storeIndex]?.cores ?? Number.POSITIVE_INFINITY;

@@ -6,7 +6,7 @@ import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { costLens } from '#core/editor/lenses/cost';
-import type { Wanted } from '#core/generate/what-if/knob';
+import type { Wanted } from '#core/generate/what-if/control-definition';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';

@@ -28,7 +28,7 @@ describe('the patrol of a Region', () => {
     const { operators, waiting } = checkRegion({
       view: view(stores),
       region: region(peers, of),
-      neighbours: { previous: undefined, next: undefined },
+      adjacent: { previous: undefined, next: undefined },
       choose: takeFirst,
       running: () => 0,
       memory: { merge: { recentlySplit: new Set(), runningMs: 1e9 } },
@@ -42,7 +42,7 @@ describe('the patrol of a Region', () => {
   ]);
   const next = region('1* 2 3', { id: 2, startKey: 'b0', approximateSizeMib: 5, approximateKeys: 5 });
   const small = { endKey: 'b0', approximateSizeMib: 5, approximateKeys: 5 };
-  const mergeable = { neighbours: { previous: undefined, next } };
+  const mergeable = { adjacent: { previous: undefined, next } };
   const rows: readonly (readonly [string, string, string])[] = [
     ['leaves joint consensus first', told('1* 2 3i'), 'leave-joint-state'],
     ['adds what is missing', told('1* 2'), 'add-rule-peer'],

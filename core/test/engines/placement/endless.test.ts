@@ -158,7 +158,7 @@ class Game {
         checkRegion({
           view: this.view,
           region,
-          neighbours: { previous: undefined, next: undefined },
+          adjacent: { previous: undefined, next: undefined },
           choose: this.choose,
           running: () => 0,
           memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },

@@ -27,8 +27,8 @@ describe('the merge checker', () => {
     memory: Partial<typeof calm> = {},
   ): string => {
     const cluster = view(stores, { config: config(settings) });
-    const neighbours = { previous: before, next: after, ...sides };
-    const operators = checkMerge(cluster, { ...middle, ...one }, neighbours, { ...calm, ...memory });
+    const adjacent = { previous: before, next: after, ...sides };
+    const operators = checkMerge(cluster, { ...middle, ...one }, adjacent, { ...calm, ...memory });
     return operators.map((operator) => `${operator.regionId}: ${steps(operator.steps)}`).join('; ');
   };
   const intoNext = '2: Merge 2 into 3; 3: Merge 2 into 3 (waits)';

@@ -25,12 +25,12 @@ export const whatIfStyle = `
   grid-column: 1 / -1; width: 100%; height: 24px; margin: 0; appearance: none; cursor: pointer; touch-action: pan-y; border-radius: 12px;
   background: radial-gradient(circle at var(--was), var(--faint) 3.5px, transparent 4.5px),
     linear-gradient(90deg, transparent min(var(--at), var(--was)), var(--link) 0 max(var(--at), var(--was)), transparent 0) center / 100% 4px no-repeat,
-    linear-gradient(var(--track) 0 0) center / 100% 4px no-repeat; --track: color-mix(in srgb, var(--fg) 16%, var(--bg)); --knob: var(--link); }
+    linear-gradient(var(--track) 0 0) center / 100% 4px no-repeat; --track: color-mix(in srgb, var(--fg) 16%, var(--bg)); --thumb: var(--link); }
 .slider.unset input { background: linear-gradient(var(--track) 0 0) center / 100% 4px no-repeat; }
-.slider.unset:not(.moved) input { --knob: var(--bg); }
+.slider.unset:not(.moved) input { --thumb: var(--bg); }
 .slider input:disabled { opacity: .4; cursor: default; }
-.slider input::-webkit-slider-thumb { appearance: none; width: 16px; height: 16px; border: 2px solid var(--link); border-radius: 50%; background: var(--knob); }
-.slider input::-moz-range-thumb { box-sizing: border-box; width: 16px; height: 16px; border: 2px solid var(--link); border-radius: 50%; background: var(--knob); }
+.slider input::-webkit-slider-thumb { appearance: none; width: 16px; height: 16px; border: 2px solid var(--link); border-radius: 50%; background: var(--thumb); }
+.slider input::-moz-range-thumb { box-sizing: border-box; width: 16px; height: 16px; border: 2px solid var(--link); border-radius: 50%; background: var(--thumb); }
 .slider input:focus-visible { outline: none; }
 .slider input:focus-visible::-webkit-slider-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }
 .slider input:focus-visible::-moz-range-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }

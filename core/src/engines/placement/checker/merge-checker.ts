@@ -29,12 +29,12 @@ const keysPerMib = 10_000;
 export function checkMerge(
   view: ClusterView,
   region: Region,
-  neighbours: AdjacentRegions,
+  adjacent: AdjacentRegions,
   memory: MergeMemory,
 ): readonly Operator[] {
   const code = sourceRefusal(view, region, memory);
   if (code !== undefined) return refuse(view, code);
-  const target = targetOf(view, region, neighbours, memory);
+  const target = targetOf(view, region, adjacent, memory);
   if (target === undefined) return refuse(view, 'no-target');
   const size = sizeRefusal(view.config, region, target);
   if (size !== undefined) return refuse(view, size);

@@ -19,7 +19,7 @@ import type { Region } from '../model/region';
 export interface RegionCheck {
   readonly view: ClusterView;
   readonly region: Region;
-  readonly neighbours: AdjacentRegions;
+  readonly adjacent: AdjacentRegions;
   readonly choose: Choose;
   /** Returns the number of running operators of a kind, for the schedule limits. */
   readonly running: (kind: OperatorKind) => number;
@@ -42,7 +42,7 @@ export function checkRegion(check: RegionCheck): RegionCheckResult {
   if (repair.operators.length > 0 || isSchedulingDenied(view.labels, region)) return repair;
   const { mergeScheduleLimit } = view.config.schedule;
   if (check.running('merge') >= mergeScheduleLimit) return repair;
-  return { ...repair, operators: checkMerge(view, region, check.neighbours, check.memory.merge) };
+  return { ...repair, operators: checkMerge(view, region, check.adjacent, check.memory.merge) };
 }
 
 function repairOf({ view, region, choose, running, memory }: RegionCheck): RegionCheckResult {

@@ -39,7 +39,7 @@ export function patrolRegion(view: ClusterView, region: Region, choose: Choose):
     view,
     region,
     choose,
-    neighbours: { previous: undefined, next: undefined },
+    adjacent: { previous: undefined, next: undefined },
     running: () => 0,
     memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
   });

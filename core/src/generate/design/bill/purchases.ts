@@ -26,12 +26,12 @@ import { inEveryZone } from './close-reads';
 const reserves = [0.9, 0.98];
 
 /** An intermediate cluster on the way to the full design. */
-interface Stage {
+interface InterimCluster {
   readonly cluster: Description;
   readonly counts: readonly { readonly component: Component; readonly count: number }[];
 }
 
-interface Lasting extends Stage {
+interface Lasting extends InterimCluster {
   readonly untilMonth: number;
 }
 
@@ -70,8 +70,13 @@ export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Pu
 }
 
 /** Returns an accepted cluster with fewer nodes than `next` and no more of any component, or undefined. */
-function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): Steps<Stage | undefined> {
-  const isSmaller = (stage: Pick<Stage, 'counts'>) => {
+function* smallerStage(
+  trial: Wish,
+  found: Found,
+  next: InterimCluster,
+  search: Search,
+): Steps<InterimCluster | undefined> {
+  const isSmaller = (stage: Pick<InterimCluster, 'counts'>) => {
     const more = next.counts.map(({ component, count }) => count - countIn(stage, component));
     return more.every((count) => count >= 0) && sum(more) > 0;
   };
@@ -88,7 +93,12 @@ function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): 
 }
 
 /** Returns the candidate with the numbers of machines that `size` counts for the trial's horizon. */
-function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, next: Stage): Candidate {
+function fewerMachines(
+  trial: Wish,
+  cluster: Description,
+  candidate: Candidate,
+  next: InterimCluster,
+): Candidate {
   const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;
   const places = candidate.places.length;
@@ -128,6 +138,6 @@ function purchaseOf({ design }: Found, stage: Lasting, before: Lasting | undefin
   };
 }
 
-function countIn({ counts }: Pick<Stage, 'counts'>, component: Component): number {
+function countIn({ counts }: Pick<InterimCluster, 'counts'>, component: Component): number {
   return counts.find((one) => one.component === component)?.count ?? 0;
 }

@@ -31,12 +31,12 @@ type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
 const tiflashOnS3: Shape = { cpuCores: 32, memoryBytes: 64e9 };
 
 /** The reason why a machine is not fit for production, and the grade that it reaches. */
-interface Flaw {
+interface GradeProblem {
   readonly grade: Grade;
   readonly reason: Message;
 }
 
-function sizeFlaw(role: Role, machine: Shape, isOnS3: boolean): Flaw | undefined {
+function sizeProblem(role: Role, machine: Shape, isOnS3: boolean): GradeProblem | undefined {
   const has = (shape: Shape) =>
     machine.cpuCores >= shape.cpuCores && machine.memoryBytes >= shape.memoryBytes;
   const least = role === 'tiflash' && isOnS3 ? tiflashOnS3 : advisedShapes.physical[role];
@@ -52,13 +52,13 @@ function sizeFlaw(role: Role, machine: Shape, isOnS3: boolean): Flaw | undefined
   return { grade, reason };
 }
 
-function flawOf(
+function gradeProblemOf(
   wish: Wish,
   { tiflash }: Arrangement,
   role: Role,
   machine: CatalogueMachine,
-): Flaw | undefined {
-  const small = sizeFlaw(role, machine, Boolean(tiflash?.computeNodes));
+): GradeProblem | undefined {
+  const small = sizeProblem(role, machine, Boolean(tiflash?.computeNodes));
   const storeBytes = machine.diskBytes / nodesOn(wish, role, machine);
   if (small !== undefined || role !== 'tikv') return small;
   // Source: TiDB Operator documentation, deploy-on-aws-eks.
@@ -77,7 +77,7 @@ export function graded(
 ): readonly CatalogueMachine[] {
   if (wish.grade === undefined) return machines;
   const ranks = machines.map((one) =>
-    grades.indexOf(flawOf(wish, arrangement, role, one)?.grade ?? 'production'),
+    grades.indexOf(gradeProblemOf(wish, arrangement, role, one)?.grade ?? 'production'),
   );
   const worst = Math.max(grades.indexOf(wish.grade), Math.min(...ranks));
   return machines.filter((_, at) => (ranks[at] ?? 0) <= worst);
@@ -87,12 +87,12 @@ export function graded(
  * Returns why the machines of a design are not fit for production. Today's nodes may be Pods, which are smaller than
  * their machines, so they only need the minimum for tests.
  */
-export function flawsOf(wish: Wish, { candidate, design }: Found): Flaw[] {
+export function gradeProblemsOf(wish: Wish, { candidate, design }: Found): GradeProblem[] {
   return design.nodes.flatMap(({ component, each: { cores, memoryBytes } }) => {
     const role = roleOf(component);
     const machine = candidate?.nodes[role]?.machine;
-    if (candidate && machine) return flawOf(wish, candidate, role, machine) ?? [];
-    const flaw = sizeFlaw(role, { cpuCores: cores, memoryBytes }, component !== role);
+    if (candidate && machine) return gradeProblemOf(wish, candidate, role, machine) ?? [];
+    const flaw = sizeProblem(role, { cpuCores: cores, memoryBytes }, component !== role);
     return flaw?.grade === 'any' ? flaw : [];
   });
 }
@@ -103,6 +103,6 @@ export function wantedGrade(wish: Wish): Grade {
 }
 
 /** Returns the flaws that the wish does not accept. A test cluster accepts machines for tests. */
-export function unwantedFlaws(wish: Wish, found: Found): Flaw[] {
-  return flawsOf(wish, found).filter(({ grade }) => grade !== wantedGrade(wish));
+export function unacceptedGradeProblems(wish: Wish, found: Found): GradeProblem[] {
+  return gradeProblemsOf(wish, found).filter(({ grade }) => grade !== wantedGrade(wish));
 }

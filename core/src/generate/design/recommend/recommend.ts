@@ -9,7 +9,7 @@ import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
 import type { Attempt, Found, Search } from '../attempt';
 import { grades, type Wish } from '../wish';
-import { flawsOf, unwantedFlaws, wantedGrade } from './grades';
+import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './grades';
 import { type Odds, Room } from './room';
 
 /** The step by which the required share is lowered if no design reaches `recommendedShare`. */
@@ -51,7 +51,9 @@ export function withOdds(wish: Wish, odds: Odds): Wish {
 /** Returns true if a design meets all requirements for a recommendation. */
 export function isSound(wish: Wish, found: Found): boolean {
   const { horizon } = wish.options;
-  return unwantedFlaws(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
+  return (
+    unacceptedGradeProblems(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare
+  );
 }
 
 /** Returns the sound design to order, or the reasons why there is none. */
@@ -71,7 +73,7 @@ export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps
  */
 export function* nearestDesign(wish: Wish, cheapest: Found, search: Search): Steps<Found> {
   const { horizon } = wish.options;
-  const flaws = flawsOf(wish, cheapest);
+  const flaws = gradeProblemsOf(wish, cheapest);
   const holds = holdsOf(cheapest.cluster, horizon);
   const isWeak = flaws.some(({ grade }) => grade === 'any');
   for (const grade of grades.slice(1)) {

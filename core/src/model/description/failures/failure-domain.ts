@@ -10,7 +10,7 @@ import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';
 import { bySubnet, type FailedDomain } from './failed-domain';
 import { levelKeys, nodesByDomain } from './levels';
-import { whereabouts } from './whereabouts';
+import { nodesByRole } from './nodes-by-role';
 
 /** The nodes of a cluster and its location labels, coarse to fine. */
 export interface Layout {
@@ -94,12 +94,12 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
     const known = listed(values);
     return refused(messages.noDomain, { kind: last.kind, value: last.value, known });
   }
-  const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
+  const perhaps = nodes.filter((node) => !inside.includes(node) && mayBeIn(node, steps));
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
   const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
   const domain = { path: fullPath, nodes: inside, perhaps };
   const placeOf = (node: Node) =>
-    steps.every((step) => isIn(node, step)) ? 'inside' : mayStandIn(node, steps) && 'perhaps';
+    steps.every((step) => isIn(node, step)) ? 'inside' : mayBeIn(node, steps) && 'perhaps';
   return { ok: true, result: [{ ...domain, ...bySubnet(domain, placeOf) }] };
 }
 
@@ -136,7 +136,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
  * Returns true if no known label of the node contradicts the path. A machine with another address is never a host
  * that a label names.
  */
-function mayStandIn(node: Node, steps: readonly Step[]): boolean {
+function mayBeIn(node: Node, steps: readonly Step[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
   if (steps.some(({ kind }) => isFixed(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
     return false;
@@ -158,7 +158,7 @@ export interface DomainChoice {
 /** Returns all single failure domains: those of the labels from coarse to fine, then machines, stores and servers. */
 export function listDomains(layout: Layout): DomainChoice[] {
   const { nodes, levels } = layout;
-  const ofLevels = levelKeys(levels, whereabouts(nodes));
+  const ofLevels = levelKeys(levels, nodesByRole(nodes));
   const others = unlistedKeys(layout).filter((key) => !ofLevels.some((keys) => keys.at(-1) === key));
   const labelled = [...ofLevels, ...others.map((key) => [key])].flatMap((keys) =>
     nodesByDomain(keys, nodes).map(({ path, nodes }) => ({ path, level: keys.at(-1) ?? '', nodes })),

@@ -6,10 +6,10 @@ import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
 import { processDomain } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
 import { bySubnet, type FailedDomain } from './failed-domain';
-import type { Whereabouts } from './whereabouts';
+import type { NodesByRole } from './nodes-by-role';
 
 /** TiKV and TiFlash stores, PD members, TiDB servers and TiProxy, as indexes into the lists of `Whereabouts`. */
-export type Members = { readonly [Kind in keyof Whereabouts]: readonly number[] };
+export type Members = { readonly [Kind in keyof NodesByRole]: readonly number[] };
 
 /** The nodes that fail together. */
 export interface FailureDomain extends Members {
@@ -31,9 +31,9 @@ export interface FailureLevel {
   readonly ofPods?: boolean;
 }
 
-export const kinds = ['stores', 'tiflash', 'pd', 'tidb', 'tiproxy'] as const satisfies (keyof Whereabouts)[];
+export const kinds = ['stores', 'tiflash', 'pd', 'tidb', 'tiproxy'] as const satisfies (keyof NodesByRole)[];
 
-type Found = { readonly [Kind in keyof Whereabouts]: number[] };
+type Found = { readonly [Kind in keyof NodesByRole]: number[] };
 
 function nobodyYet(): Found {
   return { stores: [], tiflash: [], pd: [], tidb: [], tiproxy: [] };
@@ -46,7 +46,7 @@ function nobodyYet(): Found {
  */
 export const failureLevels = rememberedPair(levelsOf);
 
-function levelsOf(locationLabels: readonly string[], where: Whereabouts): readonly FailureLevel[] {
+function levelsOf(locationLabels: readonly string[], where: NodesByRole): readonly FailureLevel[] {
   const machines = machineDomains(where);
   const labels = levelKeys(locationLabels, where)
     .map((keys) => ({ level: keys.at(-1) ?? '', domains: labelDomains(keys, where), isMachine: false }))
@@ -69,19 +69,19 @@ function levelsOf(locationLabels: readonly string[], where: Whereabouts): readon
  * Returns the keys that identify a domain on each level of labels, coarse to fine. The level's own key is last in its
  * list.
  */
-export function levelKeys(locationLabels: readonly string[], where: Whereabouts): string[][] {
+export function levelKeys(locationLabels: readonly string[], where: NodesByRole): string[][] {
   const rank = (key: string) => rankOf(key) ?? Number.POSITIVE_INFINITY;
   // Labels may be listed in the wrong order. A room still fails with all of its racks.
   const levels = locationLabels.map((level, index) => [
     ...locationLabels
       .slice(0, index)
-      .filter((key) => rank(key) < rank(level) || !standsIn(key, level, where)),
+      .filter((key) => rank(key) < rank(level) || !isNestedIn(key, level, where)),
     level,
   ]);
   // Names of one rank, such as `dc` and `zone`, are ordered by how the stores nest.
   const isCoarser = (key: string, level: string) =>
     rankOf(level) !== undefined &&
-    (rank(key) < rank(level) || (rank(key) === rank(level) && standsIn(level, key, where)));
+    (rank(key) < rank(level) || (rank(key) === rank(level) && isNestedIn(level, key, where)));
   const unlisted = unlistedLabels(locationLabels, where);
   for (const level of unlisted) {
     // Values such as rack names may repeat, so a domain's name includes all coarser labels.
@@ -97,7 +97,7 @@ function byRank(a: string, b: string): number {
 }
 
 /** Returns true if each domain of `inner` lies within one domain of `outer`, and some domain of `outer` contains several. */
-function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolean {
+function isNestedIn(inner: string, outer: string, { stores }: NodesByRole): boolean {
   const outers = new Map<string, Set<string>>();
   const all = new Set<string>();
   for (const store of stores) {
@@ -110,7 +110,7 @@ function standsIn(inner: string, outer: string, { stores }: Whereabouts): boolea
 }
 
 /** Returns the labels that every store has and that name a level, but that `location-labels` lacks, coarse to fine. */
-export function unlistedLabels(locationLabels: readonly string[], { stores }: Whereabouts): string[] {
+export function unlistedLabels(locationLabels: readonly string[], { stores }: NodesByRole): string[] {
   const listed = new Set(locationLabels.map((key) => key.toLowerCase()));
   const [first] = stores;
   // A plan may say where Pods run, although their stores have no labels.
@@ -144,7 +144,7 @@ function valuesOf(node: Node, keys: readonly string[]): Values {
   return keys.map((key) => domainOf(node, key));
 }
 
-function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomain[] {
+function labelDomains(keys: readonly string[], where: NodesByRole): FailureDomain[] {
   const all = kinds.flatMap((kind) => where[kind]);
   const isHost = isMachineLevel(keys.at(-1) ?? '');
   // A machine with another address is never a host that a label names.
@@ -163,7 +163,7 @@ function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomai
 
 /** Returns the same domain with its nodes as indexes. */
 export function toFailureDomain(
-  where: Whereabouts,
+  where: NodesByRole,
   { path, nodes, perhaps, likely }: FailedDomain,
 ): FailureDomain {
   return {
@@ -186,7 +186,7 @@ const nobody: Members = nobodyYet();
 /** Returns everything that can fail alone: the domains of the levels, every machine by its address, and each server. */
 export function loneDomains(
   levels: readonly FailureLevel[],
-  where: Whereabouts,
+  where: NodesByRole,
   nodes: readonly Node[],
 ): FailureDomain[] {
   const processes = kinds.flatMap((kind) =>
@@ -199,12 +199,12 @@ export function loneDomains(
 }
 
 const indexesOf = remembered(
-  (where: Whereabouts) =>
+  (where: NodesByRole) =>
     new Map(kinds.flatMap((kind) => where[kind].map((node, index) => [node, { kind, index }] as const))),
 );
 
 /** Returns these nodes as ascending indexes. */
-export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Members {
+export function membersAmong(where: NodesByRole, nodes: readonly Node[]): Members {
   const members = nobodyYet();
   const indexes = indexesOf(where);
   for (const node of new Set(nodes)) {
@@ -217,7 +217,7 @@ export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Member
 
 /** Returns one domain for each machine of `all`, which defaults to the nodes that a verdict is about. */
 function machineDomains(
-  where: Whereabouts,
+  where: NodesByRole,
   all: readonly Node[] = kinds.flatMap((kind) => where[kind]),
 ): FailureDomain[] {
   const machines = groupBy(all, ({ machine }) => machine);
@@ -236,7 +236,7 @@ function mayHoldMore(level: string, domains: readonly FailureDomain[]): boolean 
 }
 
 /** Returns true if each domain has the nodes of one machine, and each machine's stores are in one domain. */
-function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boolean {
+function areMachines(domains: readonly FailureDomain[], where: NodesByRole): boolean {
   const seen = new Set<string>();
   for (const domain of domains) {
     const machines = new Set(domain.stores.map((store) => where.stores[store]?.machine ?? ''));
@@ -256,7 +256,7 @@ function areMachines(domains: readonly FailureDomain[], where: Whereabouts): boo
 function withMachines(
   level: FailureLevel,
   machines: readonly FailureDomain[],
-  where: Whereabouts,
+  where: NodesByRole,
 ): FailureLevel {
   const named = new Map(
     level.domains.flatMap(({ path, stores: [store], tiflash: [tiflash] }) => {
@@ -271,12 +271,12 @@ function withMachines(
   return { level: level.level, domains, isMachine: true };
 }
 
-function machineAt(domain: Members, where: Whereabouts): string | undefined {
+function machineAt(domain: Members, where: NodesByRole): string | undefined {
   return kinds.flatMap((kind) => where[kind][domain[kind][0] ?? -1] ?? [])[0]?.machine;
 }
 
 /** Returns one domain for each TiKV store. */
-export function storeDomains({ stores }: Whereabouts): FailureDomain[] {
+export function storeDomains({ stores }: NodesByRole): FailureDomain[] {
   return stores.map(({ id }, index) => ({
     ...nobody,
     path: `store=${id}`,

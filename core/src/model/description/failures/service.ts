@@ -4,11 +4,11 @@ import type { Description } from '../describe';
 import type { FailedDomain } from './failed-domain';
 import type { Members } from './levels';
 import { membersAmong } from './levels';
-import type { Whereabouts } from './whereabouts';
-import { whereabouts } from './whereabouts';
+import type { NodesByRole } from './nodes-by-role';
+import { nodesByRole } from './nodes-by-role';
 
 /** The nodes that certainly fail, and in `perhaps` those that may fail too. */
-export interface Fallen extends Members {
+export interface FailedMembers extends Members {
   readonly perhaps: Members;
 }
 
@@ -18,10 +18,10 @@ export interface Fallen extends Members {
  */
 export function serviceAfter(
   { nodes, demand }: Description,
-  failed: readonly Fallen[],
+  failed: readonly FailedMembers[],
   served: boolean,
 ): Service {
-  const where = whereabouts(nodes);
+  const where = nodesByRole(nodes);
   const tiproxy = countsOf('tiproxy', where, failed);
   const needsTiproxy = tiproxy.all > 0 && demand.subject.plan?.proxy !== undefined;
   const pd = countsOf('pd', where, failed);
@@ -54,7 +54,7 @@ interface Counts {
   readonly unknown: number;
 }
 
-function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fallen[]): Counts {
+function countsOf(kind: keyof Members, where: NodesByRole, failed: readonly FailedMembers[]): Counts {
   const all = where[kind].length;
   const gone = new Set(failed.flatMap((domain) => domain[kind]));
   for (const [index, node] of where[kind].entries()) if (node.isDown) gone.add(index);
@@ -64,7 +64,7 @@ function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fall
 
 /** Returns what is left of PD, TiDB and TiFlash without these domains. */
 export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
-  const where = whereabouts(cluster.nodes);
+  const where = nodesByRole(cluster.nodes);
   const failed = domains.map((domain) => ({
     ...membersAmong(where, domain.nodes),
     perhaps: membersAmong(where, domain.perhaps),

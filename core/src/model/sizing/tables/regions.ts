@@ -33,7 +33,7 @@ export interface SizedTable {
  * The mean size of a merged Region, as a multiple of the merge threshold; it seldom reaches 3. Source: tikv/pd
  * pkg/schedule/checker/merge_checker.go, simulated on partitions of equal size.
  */
-export const grownTo = 1.6;
+export const mergedSizeFactor = 1.6;
 
 /**
  * Returns the tables with their sizes. `dataBytes` is the whole cluster's data: tables without a size share the
@@ -77,5 +77,5 @@ function regionsOf(pieces: number, bytes: number, keys: number, limits: RegionLi
   const { regionBytes, regionKeys, mergeBytes } = limits;
   const full = Math.max(bytes / regionBytes, keys / regionKeys);
   const isMerged = mergeBytes !== undefined && mergeBytes > 0 && full * regionBytes <= mergeBytes * pieces;
-  return Math.max(full, isMerged ? (full * regionBytes) / (mergeBytes * grownTo) : pieces);
+  return Math.max(full, isMerged ? (full * regionBytes) / (mergeBytes * mergedSizeFactor) : pieces);
 }

@@ -143,7 +143,7 @@ export class SettlePlay {
       const [operator] = checkRegion({
         view: this.view,
         region,
-        neighbours: { previous: undefined, next: undefined },
+        adjacent: { previous: undefined, next: undefined },
         choose: this.spec.choose,
         running: (kind) => (kind === 'merge' ? noMerges : 0),
         memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { listDomains, resolveFailure } from '#core/model/description/failures/failure-domain';
 import { failureLevels } from '#core/model/description/failures/levels';
-import { whereabouts } from '#core/model/description/failures/whereabouts';
+import { nodesByRole } from '#core/model/description/failures/nodes-by-role';
 import { describedBy } from '../../../cluster-of';
 
 const text = `server_configs:
@@ -118,7 +118,7 @@ describe('the name of a level', () => {
   for (const key of ['room', 'hall', 'floor', 'row', 'rack', 'cabinet', 'chassis', 'example.com/Cabinet']) {
     it(`${key} fails in the same domains for survive and for the choice of a failure`, () => {
       const cluster = labelled(key);
-      const levels = failureLevels(cluster.levels, whereabouts(cluster.nodes));
+      const levels = failureLevels(cluster.levels, nodesByRole(cluster.nodes));
       const paths = ['z0/r0', 'z0/r1', 'z1/r0', 'z1/r1'].map(
         (path) => `zone=${path.replace('/', `/${key}=`)}`,
       );

@@ -28,7 +28,7 @@ export interface Writing {
   readonly notes?: readonly Message[];
 }
 
-export interface Knob {
+export interface ControlDefinition {
   readonly key: WhatIfKey;
   readonly label: Template;
   /** The present value. Undefined if no file gives it, or if the nodes differ. */

@@ -2,7 +2,7 @@ import { remembered } from '../../../base/collections/remembered';
 import type { Node } from '../nodes';
 
 /** The nodes that a verdict is about, by role: TiKV stores, TiFlash, PD members, TiDB servers and TiProxy. */
-export interface Whereabouts {
+export interface NodesByRole {
   readonly stores: readonly Node[];
   readonly tiflash: readonly Node[];
   readonly pd: readonly Node[];
@@ -10,7 +10,7 @@ export interface Whereabouts {
   readonly tiproxy: readonly Node[];
 }
 
-export const whereabouts = remembered((nodes: readonly Node[]): Whereabouts => {
+export const nodesByRole = remembered((nodes: readonly Node[]): NodesByRole => {
   const ofRole = (wanted: Node['role']) => nodes.filter(({ role }) => role === wanted);
   return {
     stores: ofRole('tikv'),

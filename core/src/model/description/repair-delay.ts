@@ -6,6 +6,6 @@ import type { Description } from './describe';
  * TiKV reports the peer as down, after raftstore.max-peer-down-duration. Source: tikv/pd
  * pkg/schedule/checker/rule_checker.go, isDownPeer.
  */
-export function patienceMs({ view, raftstore }: Pick<Description, 'view' | 'raftstore'>): number {
+export function repairDelayMs({ view, raftstore }: Pick<Description, 'view' | 'raftstore'>): number {
   return Math.max(view.config.schedule.maxStoreDownMs, raftstore.maxPeerDownMs);
 }
