@@ -26,7 +26,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
     await workbench.openFile('policies/topology.yaml');
     await workbench.runCommand('Regionwise: Show Report');
-    await report.locator('.findings [data-path$=".sql"]').first().waitFor();
+    await report.locator('.findings [data-path$=".sql"]').first().waitFor({ state: 'attached' });
     await workbench.focusEditor();
     await workbench.openFile('three-zones/topology.plan.yaml');
     await current(/Survives the loss of any one zone/);

@@ -6,15 +6,9 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 const json = (path: string): Record<string, unknown> => JSON.parse(read(path));
 
 /** The folders with the extension's sources. */
-const folders = [
-  'extension/src',
-  'extension/src/cluster-view',
-  'extension/src/commands',
-  'extension/webview',
-  'extension/webview/acts',
-];
+const folders = ['extension/src', 'extension/webview'];
 const sources = folders.flatMap((folder) =>
-  readdirSync(folder)
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => read(`${folder}/${name}`)),
 );

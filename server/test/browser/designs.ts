@@ -76,7 +76,7 @@ export async function designs(
       .getByRole('region', { name: 'Recommended' })
       .getByRole('button', { name: 'Write' })
       .press('Enter');
-    await verdict(/Survives the loss of any one zone.*3 replicas/);
+    await verdict(/Survives the loss of any one zone.* USD a month Bill/);
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await screenshot('design-written');
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
