@@ -47,7 +47,9 @@ describe('language server: a file without PD', () => {
       assert.equal((await codes(uri)).includes('tiup/no-pd'), isCluster);
       const [answer, choices] = [await simulate(uri), await domains(uri)];
       assert.equal(choices.problem, answer.problem);
-      if (isCluster) assert.equal(answer.lines.filter(({ state }) => state === 'failed').length, 2);
+      // Two stores fail, and so does the TiDB of their subnet.
+      const failed = () => answer.lines.filter(({ state }) => state === 'failed').length;
+      if (isCluster) assert.equal(failed(), text === withoutPd ? 3 : 2);
       else assert.match(answer.problem ?? '', /only adds nodes to a cluster.*base=FILE/);
     });
   }

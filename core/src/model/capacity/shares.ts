@@ -39,11 +39,12 @@ export function situationOf(
   const up = storesIn(serving);
   const stores = [...up, ...storesIn(away)];
   const spread = (byDisk: boolean, isCrowded: boolean) =>
-    spreadCopies(stores, rules, { byDisk, isCrowded }).slice(0, up.length);
+    spreadCopies(stores, rules, { byDisk, isCrowded, separatesMachines: isCrowded }).slice(0, up.length);
   const disks = new Set<number>();
   for (const { process: one } of stores) if (one.component === 'tikv') disks.add(one.diskWeight);
   const whenFull = spread(true, false);
   const whenEmpty = disks.size > 1 ? spread(false, false) : whenFull;
+  // A count of nodes must not rely on two copies sharing a machine while PD has another machine to use.
   const room = isRepair ? spread(true, true) : whenFull;
   const leaders = spreadLeaders(up, whenEmpty, rules);
   let [serial, store] = [0, 0];

@@ -20,6 +20,8 @@ export interface SpreadOptions {
   readonly byDisk: boolean;
   /** True if space is short, so that PD gives up all isolation except `isolation-level`. */
   readonly isCrowded: boolean;
+  /** True to put at most one copy of a Region on a machine, for each rule that has enough machines. */
+  readonly separatesMachines?: boolean;
 }
 
 interface Leaf extends Stores {
@@ -65,7 +67,9 @@ export function spreadCopies(
   for (let sweep = 0; sweep < (overlap ? sweeps : 1); sweep++) {
     for (const { rule, own } of choices) {
       for (const leaf of own) leaf.held -= leaf.holding.get(rule) ?? 0;
-      const root = branch(1, branchesOf(own, rule, 0, options), false);
+      let root = branch(1, branchesOf(own, rule, 0, options), false);
+      if (options.separatesMachines && root.slots < rule.count)
+        root = branch(1, branchesOf(own, rule, 0, { ...options, separatesMachines: false }), false);
       distribute(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
     }
   }
@@ -92,11 +96,15 @@ function branchesOf(
   options: SpreadOptions,
 ): Branch[] {
   const key = rule.locationLabels[depth]?.toLowerCase();
-  if (key === undefined) return leaves.map((leaf) => storeOf(leaf, leaf.group.count));
+  const { separatesMachines = false } = options;
+  if (key === undefined)
+    return separatesMachines
+      ? machinesOf(leaves, true)
+      : leaves.map((leaf) => storeOf(leaf, leaf.group.count));
   const isIsolated = depth === rule.locationLabels.indexOf(rule.isolationLevel);
   const branches: Branch[] = [];
   groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase()).forEach((own, value) => {
-    if (value === ownValue) branches.push(...machinesOf(own, isIsolated));
+    if (value === ownValue) branches.push(...machinesOf(own, separatesMachines || isIsolated));
     else {
       const children = branchesOf(own, rule, depth + 1, options);
       if (value === undefined || (options.isCrowded && !isIsolated)) branches.push(...children);

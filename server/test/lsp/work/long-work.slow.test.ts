@@ -50,7 +50,8 @@ describe('language server: long work', () => {
     assert.ok(asked > 5, `only ${asked} questions were answered before the failure was played`);
     const lines = client.text(uri).split('\n');
     const failed = answer?.lines.filter(({ state }) => state === 'failed') ?? [];
-    assert.equal(failed.length, 33);
+    // 33 stores, and the PD and the TiDB that share their subnet.
+    assert.equal(failed.length, 35);
     for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
     const percentages = told.flatMap(({ percentage }) => percentage ?? []);
     assert.equal(told[0]?.title, 'Simulating the failure of z1');
