@@ -48,8 +48,8 @@ export async function newTopology(session: Session, argument: unknown): Promise<
 }
 
 /**
- * Runs *Design…*, which shows the designs for a plan and writes the chosen one. Outside a plan, the user first picks
- * one.
+ * Runs *Design…*, which shows the designs for a plan and writes the chosen design. If no plan is open, the user first
+ * picks a plan.
  */
 export async function design(session: Session, argument: unknown): Promise<void> {
   const open = await documentOf(argument);
@@ -94,7 +94,7 @@ async function write(files: readonly NewFile[], place: Destination): Promise<Tex
   if (topology === undefined) return undefined;
   const show = (document: TextDocument) =>
     window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
-  // Create the topology last, so that its companion files already exist and it ends up as the active editor.
+  // Create the topology last, so that its plan and other files already exist and it ends up as the active editor.
   for (const file of others) await show(await createFile(file, place.folder));
   const { empty } = place;
   const fills =

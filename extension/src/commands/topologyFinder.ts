@@ -30,8 +30,8 @@ export class TopologyFinder implements Disposable {
 
   /**
    * Returns the topology of the argument, the active page, the active editor, the last file or the workspace, in that
-   * order. A file of the kind `alsoTakes` is returned itself. Returns undefined if the user cancels or no topology
-   * exists.
+   * order. If the file is of the kind `alsoTakes`, returns that file instead. Returns undefined if the user cancels
+   * or no topology exists.
    */
   async find(argument: unknown, alsoTakes?: Detected): Promise<Uri | undefined> {
     const named = uriArgument(argument) ?? this.ofActivePage();
@@ -79,8 +79,8 @@ export class TopologyFinder implements Disposable {
   }
 
   /**
-   * Asks the user for a cluster. A sole cluster is chosen without asking, unless the user is in `orphan`, a file
-   * without one.
+   * Asks the user for a cluster. The only cluster is chosen without asking, unless `orphan` is given, which is an
+   * active file that belongs to no topology.
    */
   private async ask(orphan?: TextDocument): Promise<Uri | undefined> {
     const progress = { location: ProgressLocation.Window, title: l10n.t('Looking for clusters…') };

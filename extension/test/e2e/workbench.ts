@@ -38,8 +38,9 @@ export class Workbench {
 
   private async isLoaded(): Promise<void> {
     await this.page.locator('.monaco-workbench').waitFor();
-    // Extensions are activated once the explorer shows the folder.
-    await this.page.locator('.explorer-folders-view .monaco-list-row').first().waitFor();
+    // Extensions are activated once the explorer shows the folder. Without a side bar, the restored tabs show that.
+    const ready = '.explorer-folders-view .monaco-list-row, .monaco-workbench.nosidebar .tabs-container .tab';
+    await this.page.locator(ready).first().waitFor();
   }
 
   /** Opens a file by the end of its path, which must be Quick Open's first match. Retries, as the file may be brand new. */
