@@ -42,7 +42,7 @@ import { onS3 } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 
-/** Returns the result of a simulation. `tried` are further next steps, each simulated with its gain. */
+/** Returns the result of a simulation. `tried` are additional next steps whose effect was simulated. */
 export function resultOf(
   ending: Ending,
   tried: readonly Unrendered<NextStep>[] = [],
@@ -66,7 +66,7 @@ export function resultOf(
   const written = writtenOf(ending);
   const expect = expectationResults(ending, unavailable, written);
   const load = loadOf(ending);
-  // An unknown state does not count as an outage. The verdict's sentence mentions it instead.
+  // A node that only may have failed does not count as an outage. The verdict's sentence mentions that doubt instead.
   const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
   const ok =
     isServed &&

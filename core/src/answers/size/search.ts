@@ -1,7 +1,7 @@
 /**
- * Searches for the smallest fleet that the capacity model accepts. It varies the number of machines at each site,
- * which is one tier of a component in one zone. A lack is a resource over its limit, or too few nodes for the
- * replicas.
+ * Searches for the smallest fleet that the capacity model accepts. It varies the number of machines at each site. A
+ * site is the machines of one component in one zone that the same placement rules may use (a tier). A lack is a
+ * resource over its limit, or too few nodes for the replicas.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -53,7 +53,10 @@ export function searchesOf(fleet: Fleet, components: readonly Component[]): Sear
   return sets.map((set) => new Search(fleet, set));
 }
 
-/** The search for one set of components. It caches the fleets, since other months and ends of the ranges try them too. */
+/**
+ * The search for one set of components. It caches the fleets that it builds, because the searches for other months
+ * and for the low and high estimates try the same fleets.
+ */
 export class Search {
   readonly sites: readonly Site[];
   readonly today: Counts;
@@ -83,7 +86,7 @@ export class Search {
     );
   }
 
-  /** Returns the usages of a fleet with these counts. With `judgedUsages`, they are the usages that `lacks` examines. */
+  /** Returns the usages that `usagesOf` computes for a fleet with these counts, limited to these components. */
   usages(counts: Counts, demand: Demand, outlook: Outlook, usagesOf: typeof judgedUsages): Shortfall[] {
     return usagesOf(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
   }
@@ -100,8 +103,8 @@ export class Search {
 
   /**
    * Returns the smallest accepted fleet. It adds machines to the sites that have the fewest until `accepts` holds,
-   * and then removes as many as it can. A component that needs no new machines gives up its spare machines. Machines
-   * are never moved.
+   * and then removes as many as it can. If a component needs no new machines, its count may fall below today's.
+   * Machines are never moved.
    */
   smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): Smallest {
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
@@ -110,8 +113,8 @@ export class Search {
       const at = (level: number): Counts =>
         new Map(this.sites.map((site) => [site, Math.max(site.present, level)]));
       const most = Math.floor((machinesMost * this.components.length) / this.sites.length);
-      // Use falls roughly in proportion to the machines, so one judgement corrects the guess for failures and
-      // unevenness.
+      // Usage falls roughly in proportion to the number of machines. Evaluating one fleet therefore shows by what
+      // factor to correct the first guess, which ignores failures and uneven zones.
       const first = Math.min(most, Math.max(guess(this.sites), Math.min(...counts.values())));
       const excess = this.lacks(at(first), demand, outlook).map((lack) =>
         'limit' in lack ? lack.scalable / lack.limit : 1,
@@ -119,7 +122,8 @@ export class Search {
       const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      // `level` fits the sites that need most. Sites that need far less start from their own guess, to save steps.
+      // `level` is the machine count that the neediest sites require. Sites that need far fewer start from their own
+      // guess, to save steps.
       const start = (sites: readonly Site[]) => (guess(sites) < level / 2 ? guess(sites) : machinesMost);
       counts = this.traded(this.trimmedOrder(counts, this.sites, accepts, start), accepts);
     }
@@ -127,7 +131,7 @@ export class Search {
       if (!knowsLoad(demand, component) || fillsUnknownDisks(demand, component)) continue;
       if (own.some((site) => counts.get(site) !== site.present)) continue;
       const tiers = groupBy(own, ({ tier }) => tier);
-      // A rule that spans several tiers keeps its copies apart only if every site stays.
+      // A placement rule that spans several tiers keeps its copies apart only if every site keeps a machine.
       const least = tiers.size > 1 ? 1 : 0;
       for (const sites of tiers.values())
         counts = this.trimmed(counts, sites, () => least, accepts, guess(sites));
@@ -175,7 +179,10 @@ export class Search {
     };
   }
 
-  /** Returns the counts without the new machines that these sites can spare. `guess` is the start of each search. */
+  /**
+   * Returns the counts without the new machines that these sites do not need. `guess` gives the first count that each
+   * search tries.
+   */
   private trimmedOrder(
     start: Counts,
     sites: readonly Site[],

@@ -82,7 +82,10 @@ export function unknownOutcome(): Unrendered<AnswerOutcome> {
   return verdictOf([{ what: 'quorums', trouble: trouble('unknown', message(messages.noAnswer)) }], []);
 }
 
-/** Judges the level of `--require` or of `objectives.survive`, or else the coarsest level, and all finer levels. */
+/**
+ * Judges the losses on the required level and on all finer levels. The required level is that of `--require`
+ * (`safety`), or else of `objectives.survive`, or else the coarsest level.
+ */
 export function* surviveOutcome(
   models: Models | undefined,
   safety: Unrendered<Safety> | undefined,
@@ -98,7 +101,8 @@ export function* surviveOutcome(
   const hasDomains = levels.some(({ level: own }) => !own.isMachine && own.level !== 'store');
   const checks = levelChecks(cluster, levels).map((check): Check => {
     const { what, trouble: found, rests = [] } = check;
-    // A plan with `survive: none` accepts the harm.
+    // A plan with `survive: none` accepts what a loss breaks. An infinite weight marks a fault that exists without
+    // any loss.
     if (wanted?.unit === 'nothing' && found?.status === 'failed' && Number.isFinite(found.weight))
       return { ...check, trouble: { ...found, status: 'warning' } };
     if (what !== 'quorums') return check;
@@ -215,7 +219,10 @@ function cannotTell(level: string): Trouble {
   return trouble('unknown', message(messages.unknown, { level: levelName(level) }));
 }
 
-/** Returns the condition on the level that `--require` or the plan asks for. The other conditions say why it is missed. */
+/**
+ * Returns the check of the level that `--require` or the plan asks for. Other checks give the reason if that level is
+ * not survived.
+ */
 function objectiveChecks(
   cluster: Description,
   levels: readonly FailureLevel[],

@@ -1,4 +1,7 @@
-/** Answers for all Regions of a cluster what PD does for them now, or has done long after a failure. */
+/**
+ * Answers `why` for a whole cluster: what PD does for its Regions now, or has done long after a supposed failure. The
+ * census counts each Region as `well` (healthy), `helped` (PD repairs it) or `stuck` (PD cannot repair it).
+ */
 
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -19,7 +22,8 @@ export function answerOverall(
   const origin = originOf(supposed);
   const after = aftermath(supposed);
   const found = after?.census ?? withOutageShare(supposed, origin, censusNow(supposed, origin));
-  // Laid-out Regions are numbered from 1, so their ids need mapping. Regions read from a dump keep their own ids.
+  // Simulated Regions are numbered from 1, so map their ids back to those of the dump. Regions that are read directly
+  // keep their ids.
   const isNumbered = after !== undefined || origin === 'made';
   const census = isNumbered ? withExamples(supposed, found) : found;
   const later = after === undefined ? explainer : new Explainer(after.cluster);
@@ -49,7 +53,10 @@ function censusNow(supposed: Supposed, origin: Origin): Census {
   return censusOf(judged(cluster.view, regionsNow(supposed, origin), circumstances), weight);
 }
 
-/** Corrects the count of Regions without a quorum to the fraction that every answer gives. A sample is too coarse. */
+/**
+ * Scales the count of Regions without a quorum to the fraction that `survive` reports for an outage that exists
+ * already. The sample of generated Regions is too coarse to give that fraction.
+ */
 function withOutageShare({ outage, failed }: Supposed, origin: Origin, census: Census): Census {
   const { counts, stuck } = census;
   const leaderless = stuck.find(({ want }) => want.reason === 'no-leader');

@@ -1,4 +1,4 @@
-/** Computes how long the nodes of a cluster are enough. */
+/** Computes the first month in which a cluster needs more nodes or reaches another capacity limit. */
 
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
@@ -24,7 +24,10 @@ export interface Lasting {
   readonly isEnoughToday?: boolean;
 }
 
-/** Returns when `size` first reaches a limit. A failed or unknown capacity condition overrides the growth curve. */
+/**
+ * Returns the first month in which the result of `size` reaches a limit. A failed or unknown capacity condition
+ * overrides the growth curve.
+ */
 export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language): Lasting {
   const short = { month: 0, when: '' };
   if (size === null) return short;

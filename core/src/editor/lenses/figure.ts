@@ -5,9 +5,9 @@ import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 
-/** The count of a component that is enough in most futures. It is given only if it exceeds the middle estimate. */
+/** The number of nodes that is enough in most futures. It is given only if it exceeds the middle estimate. */
 export interface LensSafeCount extends SafeCount {
-  /** True if `size` warns that the nodes are unlikely to last. */
+  /** True if `size` warns that the present nodes will probably run out of capacity before the horizon. */
   readonly isDoubtful: boolean;
 }
 

@@ -14,7 +14,7 @@ import { TimeQueue } from './time-queue';
 /** The number of consecutive message hops that is enough for an uncontested election, or for a write. */
 const roundHops = 10;
 
-/** The event limit of a group. A group that elects a leader stays far below it, unless a tick is shorter than a message. */
+/** The event limit of a group. An election stays far below it, unless a tick is shorter than the latency of a message. */
 const maxEvents = 20_000;
 
 /** The peer on a store whose process is running. */
@@ -29,10 +29,11 @@ interface RunningPeer {
 
 /**
  * Simulates one Region, message by message, on stores that fail and restart. The Raft nodes are driven as in TiKV.
- * Disk writes take no time, and messages take `latencyMs`. A peer that wakes up ticks one interval later; an interval
- * of 0 disables ticks. An interval starts after the previous tick is handled, so ticks are assumed to be up to 1 %
- * late. Without that drift a peer would tick in step with the peer that woke it, and votes would split too often.
- * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, schedule_tick, and peer.rs, Peer::new.
+ * Disk writes take no time, and messages take `latencyMs`. An idle peer hibernates, and its first tick comes one base
+ * tick interval after it wakes. An interval of 0 disables ticks. An interval starts after the previous tick is
+ * handled, so ticks are assumed to be up to 1 % late. Without that drift a peer would tick in step with the peer that
+ * woke it, and votes would split too often. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs,
+ * schedule_tick, and peer.rs, Peer::new.
  */
 export class RegionGroup {
   private nowMs = 0;

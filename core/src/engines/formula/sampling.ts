@@ -11,9 +11,9 @@ export interface Sampling {
   /** The number of samples minus one. If it is a multiple of ten, the percentiles fall exactly on samples. */
   readonly samples: number;
   readonly seed: number;
-  /** Names that keep their middle value, as if they had been measured. */
+  /** The names of the uncertain inputs that keep their middle value, as if they had been measured. */
   readonly pinned: ReadonlySet<string>;
-  /** Names that are fixed at their high end, to measure their effect on the result. */
+  /** The names of the uncertain inputs that are fixed at their high end, to measure their effect on the result. */
   readonly raised?: ReadonlySet<string>;
 }
 
@@ -70,7 +70,7 @@ function deviationsOf(name: string, sampling: Sampling): Float64Array {
   });
 }
 
-/** A cache of sampled columns, because the same constants are needed after every keystroke. */
+/** A cache of sampled columns, because the same fixed ranges are sampled again after every keystroke. */
 const columns = new Map<string, Float64Array>();
 const columnsMax = 300;
 

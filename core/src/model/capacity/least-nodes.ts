@@ -41,8 +41,8 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
 });
 
 /**
- * Returns the TiDB servers that close reads need, one in each zone. Otherwise the stores of the other zones would
- * serve a zone's reads.
+ * Returns the number of TiDB servers that `closest` replica reads need, which is one in each zone. A zone without a
+ * TiDB server would have its reads served by the stores of other zones.
  */
 function closeReaders({ plan, shapes, wanted: { domains } }: Subject): number {
   const isClose = plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;

@@ -28,10 +28,11 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
   const evicted = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
-  // The process of an earlier failure may already have evicted this store, and then handles it to the end.
+  // The simulation of an earlier failure may already have evicted this store. That simulation then also ends the
+  // eviction.
   const isTaken = () => world.place(evicted()?.id ?? 0) === storeIndex;
   let state = firstEvictSlowStore;
-  // The clock of PD's view is fixed, so pass the simulation's time.
+  // `world.now.nowMs` never advances, so give the scheduler the simulation's time.
   const step = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
   const isCaptured = () =>
     pd.isWorking &&

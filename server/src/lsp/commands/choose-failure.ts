@@ -6,8 +6,8 @@ import type { Session } from '../session';
 import { choose, pick, shownMost, titleOf } from './choose';
 
 /**
- * Asks what should fail. A single part crashes without further questions. A separate entry lets the user choose
- * several parts and the kind of failure.
+ * Asks which part of the cluster, such as a zone or a machine, should fail. If the user picks one part, it is
+ * simulated as a crash. Another menu item lets the user choose several parts and the kind of failure.
  */
 export async function chooseFailure(
   session: Session,

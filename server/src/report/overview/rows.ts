@@ -78,7 +78,8 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
   const withoutGoal = hasFaultyFiles ? messages.unjudged : messages.noGoal;
   const recovery = found?.status === 'ok' ? { ...found, headline: found.sentence } : (found ?? withoutGoal);
   const capacity = worst(size ? headroom(cluster, size, language) : outcomes.capacity, ofCapacity);
-  // `size` repeats a failure that the cluster does not survive, but the first row already shows that failure.
+  // With errors in the files, the headline of `size` may only repeat the failure of the row *Survival*. Do not show
+  // it twice.
   const isEcho =
     hasFaultyFiles && survive.outcome.status === 'failed' && size && !leadsWithOrder(size.outcome);
   const isUnasked = size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || isEcho);
@@ -113,8 +114,8 @@ function worst<One extends Headline>(first: One, others: readonly One[]): One {
 }
 
 /**
- * Returns the status of `size` with the most data and QPS that the nodes can carry. Keeps the original headline if it
- * reports a problem that the page's headline does not.
+ * Returns the capacity row: the largest data size and QPS that the nodes can carry, with the status of the sizing.
+ * Returns the sizing's own headline if it reports a problem that the top of the page does not show.
  */
 function headroom(
   cluster: ClusterReport,

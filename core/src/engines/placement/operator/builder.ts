@@ -34,7 +34,10 @@ export function buildOperator(view: ClusterView, region: Region, intent: Intent)
   };
 }
 
-/** Clears a target leader that will be removed or be a learner. Returns an error if the target leader may not lead. */
+/**
+ * Resets the target leader to 0 if that peer will be removed or become a learner. Returns an error if the target
+ * leader may not lead.
+ */
 function settleLeader(work: Work, forces: boolean): BuildError | undefined {
   const peer = work.target.get(work.targetLeader);
   if (peer === undefined || isLearner(peer)) {

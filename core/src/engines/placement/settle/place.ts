@@ -53,7 +53,10 @@ export class Placer {
     return noStore;
   }
 
-  /** Returns the emptiest of a few random stores at the best known distance. `noStore` if none is, or if stores are few. */
+  /**
+   * Returns the emptiest of a few random stores that are at the best known distance. Returns `noStore` if no drawn
+   * store is that far away, or if there are too few stores for drawing to save time.
+   */
   private drawnPlace(row: number, slot: number): number {
     const { rows, load, dice, farthest } = this;
     const candidates = rows.ruleOf[slot]?.candidates ?? [];
