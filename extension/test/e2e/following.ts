@@ -29,7 +29,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await report.locator('.findings [data-path$=".sql"]').first().waitFor({ state: 'attached' });
     await workbench.focusEditor();
     await workbench.openFile('three-zones/topology.plan.yaml');
-    await current(/Survives the loss of any one zone/);
+    await report.locator('main:not([data-stale]) h2', { hasText: 'three-zones' }).waitFor();
     assert.equal(await workbench.page.locator('.tab', { hasText: /report/ }).count(), 1);
   });
 
